@@ -26,10 +26,11 @@ const (
 	managedBy      = "gangway"
 )
 
-// authority reconciles the Secret. The leader renews the certificate. The other replicas issue one only if
-// there is no valid one: while the mode changes, the leader may be a replica that uses cert-manager.
+// authority reconciles the Secret that stores the self-managed CA and serving certificate. Renewals are left to the
+// leader. Other replicas issue a certificate only if the Secret has no valid one, which is necessary during a switch
+// between modes, when the leader may be a replica that uses cert-manager.
 type authority struct {
-	reader  client.Reader // reads only the watched objects
+	reader  client.Reader // a cache of the Secret and the webhook configurations only
 	writer  client.Writer
 	elected <-chan struct{} // closed when this replica becomes the leader
 	secret  client.ObjectKey
@@ -38,8 +39,8 @@ type authority struct {
 	clock   clock.PassiveClock
 }
 
-// Reconcile performs the next step of the rotation. Its writes cause watch events, which start the
-// following step.
+// Reconcile performs the next step of the certificate rotation. Writing the Secret causes a watch event, which triggers
+// the following step.
 func (a *authority) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	secret := &corev1.Secret{}
 	err := a.reader.Get(ctx, a.secret, secret)
@@ -79,7 +80,8 @@ func (a *authority) Reconcile(ctx context.Context, _ reconcile.Request) (reconci
 	return reconcile.Result{}, nil
 }
 
-// write stores the data. It returns a conflict if the Secret has changed since it was read.
+// write stores data in the Secret, and creates the Secret if absent is true. It returns a conflict error if the Secret
+// has changed since it was read.
 func (a *authority) write(ctx context.Context, secret *corev1.Secret, absent bool, data map[string][]byte) error {
 	secret.Data = data
 	if !absent {
@@ -97,8 +99,8 @@ func (a *authority) write(ctx context.Context, secret *corev1.Secret, absent boo
 	return nil
 }
 
-// ignoreStaleCache drops errors that a stale cache causes. The watch event that updates the cache starts
-// another reconcile.
+// ignoreStaleCache drops Conflict and AlreadyExists errors, which are caused by a stale cache. The watch event that
+// updates the cache triggers another reconcile.
 func ignoreStaleCache(err error) error {
 	return utilerrors.FilterOut(err, apierrors.IsConflict, apierrors.IsAlreadyExists)
 }

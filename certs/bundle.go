@@ -18,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/config"
 )
 
-// injectedByCertManager marks configurations whose caBundle cert-manager's cainjector writes.
+// injectedByCertManager is the annotation on webhook configurations whose caBundle is written by cert-manager's
+// cainjector.
 const injectedByCertManager = "cert-manager.io/inject-ca-from"
 
 // configurations returns the webhook configurations with only their names set.
@@ -66,15 +67,15 @@ func clientConfigs(configuration client.Object) []*admissionregistrationv1.Webho
 	return out
 }
 
-// ofInstallation returns the configurations that do not call a Service in another namespace. Others belong to
-// another installation of Gangway, which writes their caBundle.
+// ofInstallation keeps only the webhook configurations of the Gangway installation in namespace. A configuration that
+// calls a Service in another namespace belongs to another installation, which writes its caBundle.
 func ofInstallation(existing []client.Object, namespace string) []client.Object {
 	return slices.DeleteFunc(existing, func(configuration client.Object) bool {
 		return config.OtherNamespace(configuration, namespace) != ""
 	})
 }
 
-// bundles returns the CAs of each webhook. An invalid caBundle has none.
+// bundles returns the CAs in each Gangway webhook's caBundle. An invalid caBundle yields an empty list.
 func bundles(existing []client.Object) [][]*x509.Certificate {
 	var out [][]*x509.Certificate
 	for _, configuration := range existing {
@@ -97,7 +98,7 @@ func contains(cas []*x509.Certificate, ca *x509.Certificate) bool {
 	return slices.ContainsFunc(cas, ca.Equal)
 }
 
-// allTrust reports whether all existing webhooks have all of the CAs.
+// allTrust reports whether every Gangway webhook in the existing configurations has all of cas in its caBundle.
 func allTrust(existing []client.Object, cas []*x509.Certificate) bool {
 	for _, bundle := range bundles(existing) {
 		if slices.ContainsFunc(cas, func(ca *x509.Certificate) bool { return !contains(bundle, ca) }) {
@@ -107,8 +108,8 @@ func allTrust(existing []client.Object, cas []*x509.Certificate) bool {
 	return true
 }
 
-// mergeBundle returns the CAs that a webhook should have: the wanted ones first, then those that it has and
-// that are not unused. It returns false if the webhook has exactly these.
+// mergeBundle returns the CAs that a webhook's caBundle should contain: the wanted CAs first, followed by the current
+// CAs for which unused returns false. The boolean result is true if that set differs from current.
 func mergeBundle(current, wanted []*x509.Certificate, unused func(*x509.Certificate) bool) ([]*x509.Certificate, bool) {
 	merged := slices.Clone(wanted)
 	for _, ca := range current {
@@ -162,13 +163,13 @@ func injectOne(ctx context.Context, writer client.Writer, configuration client.O
 	return nil
 }
 
-// checkTrust returns an error that names the first webhook configuration with which an API server rejects
-// the certificate.
+// checkTrust returns an error if an API server would reject the certificate because a caBundle lacks its CA. The error
+// names the first webhook configuration that is affected.
 func checkTrust(existing []client.Object, c *certificate, now time.Time) error {
 	for _, configuration := range existing {
 		for _, bundle := range bundles([]client.Object{configuration}) {
 			if len(bundle) == 0 && len(c.cas) == 0 {
-				continue // The API server uses the CAs of its operating system.
+				continue // The API server uses its operating system's CAs.
 			}
 			if c.trustedBy(bundle, now) {
 				continue

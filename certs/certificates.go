@@ -11,30 +11,30 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Mode is the way in which the serving certificate is issued.
+// Mode selects who issues the serving certificate.
 type Mode string
 
 const (
-	// SelfManaged: Gangway issues and renews a CA and the certificate.
+	// SelfManaged means that Gangway issues and renews both a CA and the certificate.
 	SelfManaged Mode = "self-managed"
-	// CertManager: cert-manager issues and renews the certificate.
+	// CertManager means that cert-manager issues and renews the certificate.
 	CertManager Mode = "cert-manager"
 )
 
-// Modes returns all modes in the order of the help text.
+// Modes returns all modes, in the order in which the help text lists them.
 func Modes() []Mode { return []Mode{SelfManaged, CertManager} }
 
-// Names of the Secret in self-managed mode and of the webhook configurations.
+// These are the names of the Secret that self-managed mode uses, and of Gangway's webhook configurations.
 const (
 	SecretName              = "gangway-webhook-tls"
 	ValidatingConfiguration = "gangway-validating"
 	MutatingConfiguration   = "gangway-mutating"
 )
 
-// metricsService is the name of the Service of the metrics, which use the same certificate.
+// metricsService is the name of the Service for the metrics server, which uses the same certificate as the webhooks.
 const metricsService = "gangway-metrics"
 
-// Options configures the certificate.
+// Options configures how the serving certificate is issued or loaded.
 type Options struct {
 	Mode Mode
 	// Namespace is the namespace of the Secret and of the webhook Service.
@@ -44,16 +44,16 @@ type Options struct {
 	// ExtraHosts are additional DNS names and IP addresses in a self-managed certificate, for API servers
 	// that call the webhooks by URL.
 	ExtraHosts []string
-	// Dir is the directory that contains tls.crt, tls.key and optionally ca.crt. CertManager only.
+	// Dir is the directory that contains tls.crt, tls.key and optionally ca.crt. It is used only in CertManager mode.
 	Dir string
 	// Policy defines the lifetime of self-managed certificates. Default: DefaultPolicy.
 	Policy Policy
 	// Clock returns the current time. Default: the real clock.
 	Clock clock.PassiveClock
-	// OnPresent is called with the expiry of each certificate that the server starts to use. Optional.
+	// OnPresent, if set, is called with the certificate's expiry time whenever the server starts to use a new
+	// certificate.
 	OnPresent func(notAfter time.Time)
-	// OnConfigurations is called with the existing webhook configurations at the start and after each change.
-	// Optional.
+	// OnConfigurations, if set, is called with the existing webhook configurations at startup and after each change.
 	OnConfigurations func(existing []client.Object)
 }
 
@@ -63,7 +63,7 @@ type Certificates struct {
 	serving *serving
 }
 
-// New returns the Certificates of one server. They read and write nothing before SetupWithManager.
+// New returns the Certificates for one replica. Nothing is read or written until SetupWithManager is called.
 func New(opts Options) *Certificates {
 	if opts.Policy == (Policy{}) {
 		opts.Policy = DefaultPolicy()
@@ -94,8 +94,8 @@ func (c *Certificates) SetupWithManager(mgr ctrl.Manager) error {
 	return c.setup(mgr)
 }
 
-// hosts returns the names under which API servers call the webhooks and Prometheus reads the metrics. The
-// first is that of the webhook Service.
+// hosts returns the host names that the certificate must cover, so that API servers can call the webhooks and
+// Prometheus can scrape the metrics. The webhook Service's name comes first.
 func hosts(opts Options) []string {
 	service := opts.ServiceName + "." + opts.Namespace + ".svc"
 	return append([]string{service, service + ".cluster.local", metricsService + "." + opts.Namespace + ".svc"}, opts.ExtraHosts...)

@@ -19,13 +19,14 @@ import (
 	ctrlsource "sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// replicaCache is a cache that runs on all replicas.
+// replicaCache wraps a cache so that it runs on every replica, not only on the leader.
 type replicaCache struct{ cache.Cache }
 
 func (replicaCache) NeedLeaderElection() bool { return false }
 
-// setup registers the installer and, in self-managed mode, the authority. They share a cache that contains
-// only the two webhook configurations and the Secret.
+// setup registers the installer controller, which puts certificates into use, and in self-managed mode also the
+// authority controller, which issues them. They share a cache that contains only the two webhook configurations and the
+// Secret.
 func (c *Certificates) setup(mgr ctrl.Manager) error {
 	watched, err := cache.New(mgr.GetConfig(), cacheOptions(mgr, c.opts.Namespace))
 	if err != nil {
@@ -66,11 +67,11 @@ func cacheOptions(mgr ctrl.Manager, namespace string) cache.Options {
 	}
 }
 
-// register registers a reconciler for all events of the objects, on all replicas. It also reconciles at the
-// start, because a missing Secret causes no event, and when the replica becomes the leader.
+// register runs r on every replica, for every event on the given objects. It also triggers a reconcile at startup,
+// because a missing Secret does not cause an event, and again when the replica becomes the leader.
 func register(mgr ctrl.Manager, watched cache.Cache, objects []client.Object, name string, r reconcile.Reconciler) error {
 	request := reconcile.Request{NamespacedName: client.ObjectKey{Name: SecretName}}
-	logger := mgr.GetLogger().WithName(name) // the name of the request is always the same, so it is not logged
+	logger := mgr.GetLogger().WithName(name) // The request's name never changes, so it is not logged.
 	ctl, err := controller.New(name, mgr, controller.Options{
 		Reconciler: r, MaxConcurrentReconciles: 1, NeedLeaderElection: ptr.To(false),
 		LogConstructor: func(*reconcile.Request) logr.Logger { return logger },
@@ -103,7 +104,8 @@ func register(mgr ctrl.Manager, watched cache.Cache, objects []client.Object, na
 	return nil
 }
 
-// isClosed reports whether this replica has become the leader, if c is the channel of the election.
+// isClosed reports whether c is closed, without blocking. Callers pass the manager's Elected channel to find out
+// whether this replica is the leader.
 func isClosed(c <-chan struct{}) bool {
 	select {
 	case <-c:

@@ -1,11 +1,11 @@
 package certs
 
-// Remake was renamed.
+// Remake is the former name of Recreate.
 //
 // Deprecated: Use [Recreate].
 const Remake = Recreate
 
-// Verdict was renamed.
+// Verdict is the former name of Decision.
 //
 // Deprecated: Use [Decision].
 type Verdict = Decision

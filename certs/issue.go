@@ -17,7 +17,7 @@ const (
 	leafCommonName = "gangway-webhook"
 )
 
-// applyStep returns the data of the Secret after the step. Other keys of the data are kept.
+// applyStep performs a rotation step and returns the Secret's new data. Unrelated keys are preserved.
 func applyStep(step Step, in Input, now time.Time) (map[string][]byte, error) {
 	data := maps.Clone(in.Data)
 	if data == nil {
@@ -47,7 +47,7 @@ func applyStep(step Step, in Input, now time.Time) (map[string][]byte, error) {
 	return data, nil
 }
 
-// addCA adds a new CA before the existing valid ones.
+// addCA generates a new CA and stores it in data and m, ahead of the existing CAs that are still valid.
 func addCA(data map[string][]byte, m *material, policy Policy, now time.Time) error {
 	ca, err := pki.NewCA(caCommonName, pki.Validity{From: now.Add(-policy.Backdate), Until: now.Add(policy.CALifetime)})
 	if err != nil {
@@ -64,7 +64,7 @@ func addCA(data map[string][]byte, m *material, policy Policy, now time.Time) er
 	return nil
 }
 
-// issueLeaf issues a serving certificate for the hosts. The newest CA signs it.
+// issueLeaf issues a serving certificate for in.Hosts, signed by the newest CA, and stores it in data.
 func issueLeaf(data map[string][]byte, m material, in Input, now time.Time) error {
 	if m.caErr != nil {
 		return m.caErr

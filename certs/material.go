@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/util/keyutil"
 )
 
-// Keys of the Secret, and file names when cert-manager's Secret is mounted.
+// These are the keys in the Secret. They are also the file names when cert-manager's Secret is mounted.
 const (
 	caCertKey   = "ca.crt"
 	caKeyKey    = "ca.key"
@@ -20,16 +20,18 @@ const (
 	leafKeyKey  = "tls.key"
 )
 
-// material is the parsed data of the Secret. For missing or invalid parts, the error is set.
+// material holds the certificates and keys parsed from the Secret. If a part is missing or invalid, the corresponding
+// error field is set.
 type material struct {
 	cas     []*x509.Certificate // newest first
-	caKey   crypto.Signer       // of cas[0]
+	caKey   crypto.Signer       // the private key of cas[0]
 	caErr   error               // why caKey is nil
-	leaf    *tls.Certificate    // with Leaf set
+	leaf    *tls.Certificate    // the serving certificate, with its Leaf field set
 	leafErr error               // why leaf is nil
 }
 
-// parse parses the data of the Secret. The authority replaces invalid parts, so parse returns no error.
+// parse parses the Secret's data. It records invalid parts in the result instead of failing, because the authority
+// controller replaces them.
 func parse(data map[string][]byte) material {
 	var m material
 	m.cas, m.caErr = parseCAs(data[caCertKey])
@@ -116,7 +118,7 @@ func (m material) leafSignedByNewest() bool {
 	return m.leaf.Leaf.CheckSignatureFrom(m.cas[0]) == nil
 }
 
-// valid returns the CAs that are valid at now, in their order.
+// valid returns the CAs that are valid at now, in their original order.
 func valid(cas []*x509.Certificate, now time.Time) []*x509.Certificate {
 	var out []*x509.Certificate
 	for _, ca := range cas {

@@ -7,14 +7,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/pki"
 )
 
-// Step is a change to the Secret.
+// Step is one change to the Secret during certificate rotation.
 type Step string
 
 const (
-	// Keep changes nothing.
+	// Keep leaves the Secret unchanged.
 	Keep Step = "Keep"
-	// Recreate creates a CA and a serving certificate, and removes all previous CAs. It is the step for a
-	// Secret that does not exist or has no valid parts.
+	// Recreate creates a CA and a serving certificate, and removes all previous CAs. It is used when the Secret does
+	// not exist, or when neither its CA nor its serving certificate is usable.
 	Recreate Step = "Recreate"
 	// AddCA adds a new CA at the start of the bundle. The serving certificate does not change.
 	AddCA Step = "AddCA"
@@ -24,19 +24,19 @@ const (
 	DropExpired Step = "DropExpired"
 )
 
-// Input is the input of Decide.
+// Input is the state from which Decide chooses the next rotation step.
 type Input struct {
-	// Data is the data of the Secret, or nil if the Secret does not exist.
+	// Data is the Secret's data, or nil if the Secret does not exist.
 	Data map[string][]byte
 	// Hosts are the DNS names and IP addresses of the webhook server.
 	Hosts []string
-	// Trusted is true when all existing webhook configurations have the complete bundle.
+	// Trusted is true if all existing webhook configurations include every CA in the Secret.
 	Trusted bool
 	// Policy defines the lifetime of certificates.
 	Policy Policy
 }
 
-// Decision is the next step, its reason, and the latest time for the next call of Decide.
+// Decision holds the next rotation step, the reason for it, and the time by which Decide must be called again.
 type Decision struct {
 	Step      Step
 	Reason    string
@@ -80,7 +80,7 @@ func Decide(in Input, now time.Time) Decision {
 		if canIssue {
 			return Decision{Step: IssueLeaf, Reason: "all webhook configurations have the newest CA", NextCheck: now}
 		}
-		leafDue = leaf.NotAfter // the key of the previous CA no longer exists, so only the newest can sign
+		leafDue = leaf.NotAfter // The previous CA's key no longer exists, so only the newest CA can sign.
 	case !now.Before(leafDue):
 		return Decision{Step: IssueLeaf, Reason: "the serving certificate expires on " + stamp(leaf.NotAfter), NextCheck: now}
 	}

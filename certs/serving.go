@@ -15,19 +15,22 @@ import (
 
 var errNoCertificate = errors.New("the certificate has not been read yet")
 
-// serving is the certificate that the webhook server uses. Its methods are safe for concurrent use.
+// serving holds the certificate that the webhook server currently uses, and the state that determines readiness. Its
+// methods are safe for concurrent use.
 type serving struct {
-	host      string // the name that API servers call
+	host      string // the host name that API servers call
 	onPresent func(notAfter time.Time)
 
 	mu      sync.RWMutex
 	current *certificate
-	// trusted is true after the webhook configurations have had the CA. It is never reset: if one
-	// configuration loses its CA, the replicas must stay ready for the other one while it is corrected.
+	// trusted becomes true once the webhook configurations include the certificate's CA. It is never reset, because if
+	// one configuration loses its CA, the replicas must stay ready for the other configuration until the first is
+	// repaired.
 	trusted bool
-	// untrusted is why trusted is false, or nil if API servers are only given time to receive the CA.
+	// untrusted explains why trusted is false. It is nil if the replica is only waiting for the CA to reach the API
+	// servers.
 	untrusted error
-	// problem is why the newest certificate cannot be used.
+	// problem explains why the newest certificate cannot be used.
 	problem error
 }
 
@@ -37,7 +40,7 @@ func (s *serving) certificate() *certificate {
 	return s.current
 }
 
-// present uses the certificate for new handshakes, and reports whether it is another one than before. Open
+// present makes the server use c for new handshakes, and reports whether c differs from the previous certificate. Open
 // connections are not affected.
 func (s *serving) present(c *certificate) bool {
 	s.mu.Lock()
@@ -76,7 +79,8 @@ func (s *serving) getCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error)
 	return c.pair, nil
 }
 
-// state returns the certificate, or an error if API servers cannot use it.
+// state returns the current certificate, or an error if there is none, it has expired, or API servers do not trust it
+// yet.
 func (s *serving) state(now time.Time) (*certificate, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -95,9 +99,9 @@ func (s *serving) state(now time.Time) (*certificate, error) {
 	return s.current, nil
 }
 
-// ReadyCheck returns a readiness check. It succeeds when the webhook configurations have the CA and a TLS
-// client that trusts the CA can connect to address. Without a host in address, it uses localhost.
-// The kubelet does not show the reason of a failed probe, so the check logs it when it changes.
+// ReadyCheck returns a readiness check that succeeds when the webhook configurations include the CA and a TLS client
+// that trusts the CA can connect to address. If address has no host, the check uses localhost. The kubelet does not
+// show why a probe failed, so the check logs the reason whenever it changes.
 func (c *Certificates) ReadyCheck(address string) healthz.Checker {
 	logger := log.Log.WithName("webhook-serving")
 	var mu sync.Mutex
@@ -118,7 +122,7 @@ func (c *Certificates) ReadyCheck(address string) healthz.Checker {
 	}
 }
 
-// readiness is the last result of a check that succeeded.
+// readyResult is what ReadyCheck remembers as its last result after a success, in place of an error message.
 const readiness = "ready"
 
 func (c *Certificates) ready(req *http.Request, address string) error {
@@ -129,8 +133,8 @@ func (c *Certificates) ready(req *http.Request, address string) error {
 	return handshake(req, dialable(address), c.serving.host, current)
 }
 
-// handshake connects to the server as an API server does. With CAs, any certificate that they trust is
-// accepted, because it may have been renewed since want was read.
+// handshake opens a TLS connection to the webhook server, as an API server would. If want has CAs, any certificate
+// signed by them is accepted, because the certificate may have been renewed since want was read.
 func handshake(req *http.Request, address, host string, want *certificate) error {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: host, RootCAs: pool(want.cas)}
 	if len(want.cas) == 0 {

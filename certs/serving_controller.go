@@ -18,25 +18,27 @@ import (
 // rolling update their certificates can have different CAs.
 type installer struct {
 	source  source
-	reader  client.Reader // reads only the watched objects
+	reader  client.Reader // a cache of the Secret and the webhook configurations only
 	writer  client.Writer
 	elected <-chan struct{} // closed when this replica becomes the leader
 	policy  Policy
 	clock   clock.PassiveClock
 	serving *serving
 
-	namespace        string // of this installation
+	namespace        string // the namespace of this Gangway installation
 	onConfigurations func(existing []client.Object)
 
-	// untrustedAt is the last time at which a webhook configuration did not have the CA.
+	// untrustedAt is the last time that a webhook configuration was seen without the certificate's CA.
 	untrustedAt time.Time
-	// unusedSince has the CAs in caBundle that this replica does not use, by their DER encoding.
+	// unusedSince records when each CA in caBundle was first seen to be unused by this replica. The keys are the CAs'
+	// DER encodings.
 	unusedSince map[string]time.Time
-	// reported is the last reason for which a certificate was not used.
+	// reported is the most recently logged reason for rejecting a certificate.
 	reported string
 }
 
-// Reconcile performs the next step. Its writes cause watch events, which start the following step.
+// Reconcile takes the next step towards serving the source's certificate. Its writes cause watch events, which trigger
+// the following step.
 func (i *installer) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	now := i.clock.Now()
 	data, err := i.source.read(ctx)
@@ -63,7 +65,7 @@ func (i *installer) Reconcile(ctx context.Context, _ reconcile.Request) (reconci
 	if len(wanted) > 0 {
 		unused, nextCheck := i.unused(existing, wanted, now)
 		again = sooner(again, nextCheck)
-		// A conflict is caused by a stale cache. The event that updates it starts another reconcile.
+		// A conflict means that the cache is stale. The event that updates the cache triggers another reconcile.
 		err = utilerrors.FilterOut(inject(ctx, i.writer, existing, wanted, unused), apierrors.IsConflict)
 	}
 	if next == nil {
@@ -89,7 +91,7 @@ func (i *installer) Reconcile(ctx context.Context, _ reconcile.Request) (reconci
 	return reconcile.Result{RequeueAfter: sooner(again, wait)}, err
 }
 
-// report logs why the certificate of the source is not used, once for each reason.
+// report records and logs why the source's certificate cannot be used. It does not log the same reason twice in a row.
 func (i *installer) report(ctx context.Context, invalid error) {
 	if invalid == nil {
 		i.reported = ""
@@ -107,9 +109,9 @@ func (i *installer) report(ctx context.Context, invalid error) {
 	log.FromContext(ctx).Info(message, "source", i.source.name, "reason", i.reported, "action", i.source.remedy)
 }
 
-// unused returns a function that reports whether a CA must be removed from caBundle, and the time until it
-// returns another result. Only the leader removes CAs, and only after Policy.Retention: other replicas may
-// use them, for example while the mode changes.
+// unused returns a predicate for the CAs to remove from caBundle, and the time until the next CA is due for removal (0
+// if none is). Only the leader removes CAs, and only after Policy.Retention, because other replicas may still use them,
+// for example during a switch between modes.
 func (i *installer) unused(existing []client.Object, wanted []*x509.Certificate, now time.Time) (func(*x509.Certificate) bool, time.Duration) {
 	if !isClosed(i.elected) {
 		return func(*x509.Certificate) bool { return false }, 0
@@ -144,7 +146,7 @@ func without(cas, others []*x509.Certificate) []*x509.Certificate {
 	return out
 }
 
-// sooner returns the shorter of two delays. A delay that is not positive does not count.
+// sooner returns the shorter of two delays, ignoring any that is zero or negative. It returns 0 if neither is positive.
 func sooner(a, b time.Duration) time.Duration {
 	if a <= 0 || (b > 0 && b < a) {
 		return max(b, 0)

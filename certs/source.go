@@ -19,15 +19,16 @@ import (
 
 // source is where a replica gets its certificate.
 type source struct {
-	// name and remedy are for messages about an invalid certificate.
+	// name identifies the source in messages about an invalid certificate, and remedy tells the user how to fix the
+	// problem.
 	name, remedy string
-	// period is the time between two reads. Zero: changes cause events.
+	// period is the polling interval. It is zero for a source whose changes cause watch events.
 	period time.Duration
-	// read returns the data of the Secret, which is empty if there is none.
+	// read returns the Secret's data, which is empty if the Secret does not exist.
 	read func(context.Context) (map[string][]byte, error)
 }
 
-// secretSource is the Secret in self-managed mode.
+// secretSource returns a source that reads the certificate from Gangway's own Secret, for self-managed mode.
 func secretSource(reader client.Reader, key client.ObjectKey) source {
 	return source{
 		name: "Secret " + key.String(),
@@ -43,8 +44,8 @@ func secretSource(reader client.Reader, key client.ObjectKey) source {
 	}
 }
 
-// directorySource is the directory in which the Secret of cert-manager is mounted. The kubelet updates it
-// about once per minute, so reading the small files every two seconds does not delay a renewal.
+// directorySource returns a source that polls the directory where cert-manager's Secret is mounted. The kubelet updates
+// the files about once a minute, so reading them every two seconds does not delay a renewal, and the files are small.
 func directorySource(dir, namespace string) source {
 	return source{
 		name: "--cert-dir " + dir,
@@ -55,8 +56,8 @@ func directorySource(dir, namespace string) source {
 	}
 }
 
-// readDirectory reads all files from the same version of the Secret. The kubelet replaces them together,
-// by changing the link ..data.
+// readDirectory reads the certificate files, making sure that they all come from the same version of the Secret. The
+// kubelet replaces them together by changing the ..data symlink.
 func readDirectory(dir string) (map[string][]byte, error) {
 	for {
 		version, linkErr := os.Readlink(filepath.Join(dir, "..data"))
@@ -79,13 +80,13 @@ func readDirectory(dir string) (map[string][]byte, error) {
 
 // certificate is a serving certificate and its CAs.
 type certificate struct {
-	pair *tls.Certificate // with Leaf set
-	// cas has no elements if the issuer does not publish its CA, for example because it is a public one.
+	pair *tls.Certificate // with its Leaf field set
+	// cas is empty if the issuer does not publish its CA, for example because it is a public CA.
 	cas []*x509.Certificate
 }
 
-// parseCertificate returns an error if the data has no certificate with which a server can respond to
-// requests for host at now.
+// parseCertificate parses the serving certificate and its CAs from a Secret's data. It returns an error unless the
+// certificate can be used to serve host at the time now.
 func parseCertificate(data map[string][]byte, host string, now time.Time) (*certificate, error) {
 	pair, err := parseLeaf(data[leafCertKey], data[leafKeyKey])
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package config contains the manifests that the manager compares with the cluster, and identifies the webhooks of
-// Gangway in it.
+// Package config embeds the CRD, RBAC and webhook manifests, so that the manager can compare them with the cluster. It
+// also identifies Gangway's webhooks in a cluster's webhook configurations.
 package config
 
 import (
@@ -24,7 +24,7 @@ var (
 	leaderElection []byte
 )
 
-// namespace is the namespace in the manifests.
+// namespace is the default namespace that is written in the embedded manifests.
 const namespace = "gangway-system"
 
 // WebhookConfigurations returns the webhook configurations of an installation in the given namespace.
@@ -32,13 +32,15 @@ func WebhookConfigurations(installed string) ([]client.Object, error) {
 	return decode(webhookConfigurations, installed)
 }
 
-// Roles returns the ClusterRole and the Roles of the ServiceAccount in an installation in the given namespace.
+// Roles returns the ClusterRole and the Roles of the manager's ServiceAccount, for an installation in the given
+// namespace.
 func Roles(installed string) ([]client.Object, error) {
 	return decode(bytes.Join([][]byte{roles, leaderElection}, []byte("\n---\n")), installed)
 }
 
 func decode(manifest []byte, installed string) ([]client.Object, error) {
-	// The namespace is also in selectors and in user names. With quotes, a name such as 123 stays a string.
+	// Replace the namespace in the text, because it also appears in selectors and user names. The quotes keep a name
+	// such as 123 a string.
 	manifest = bytes.ReplaceAll(manifest, []byte(" "+namespace), fmt.Appendf(nil, " %q", installed))
 	manifest = bytes.ReplaceAll(manifest, []byte(namespace), []byte(installed))
 	var out []client.Object

@@ -7,11 +7,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// WebhookSuffix is the end of the names of Gangway's webhooks. Other webhooks in the configurations were added by
-// somebody else.
+// WebhookSuffix ends the name of every Gangway webhook. Any other webhook in the configurations was added by a third
+// party.
 const WebhookSuffix = ".gangway.dev"
 
-// Webhooks returns the webhooks of a configuration. The type for mutating webhooks has all fields of the other.
+// Webhooks returns the webhooks of a mutating or validating configuration. Both are returned as MutatingWebhook,
+// because that type has all the fields of ValidatingWebhook.
 func Webhooks(configuration client.Object) []admissionregistrationv1.MutatingWebhook {
 	switch c := configuration.(type) {
 	case *admissionregistrationv1.MutatingWebhookConfiguration:
@@ -29,8 +30,8 @@ func Webhooks(configuration client.Object) []admissionregistrationv1.MutatingWeb
 	return nil
 }
 
-// OtherNamespace returns the namespace whose Gangway the API server calls, if it is not the given one. It
-// returns "" for a configuration with URLs.
+// OtherNamespace returns the namespace of the Service that a Gangway webhook in the configuration calls, if it differs
+// from the given namespace. Otherwise it returns "", including for webhooks that are called by URL.
 func OtherNamespace(configuration client.Object, namespace string) string {
 	for _, w := range Webhooks(configuration) {
 		if s := w.ClientConfig.Service; s != nil && s.Namespace != namespace && strings.HasSuffix(w.Name, WebhookSuffix) {

@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// admittedClient leaves out an update that asks only for what admission has undone before. The object then keeps its
-// resourceVersion, as after any update without effect.
+// mutationAwareClient is a client that skips an update if it would only resend changes that an admission webhook or
+// policy has already reverted. The object then keeps its resourceVersion, as it does after any no-op update.
 type admittedClient struct {
 	client.Client
 	memory *foreignmutations.Tracker
@@ -34,9 +34,9 @@ func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...c
 	return c.memory.Record(sent, obj)
 }
 
-// undoAdmission gives the planner the HTTPRoute as it was last sent, and reports whether that differs from the observed
-// one. RouteReady would otherwise wait for an update that a policy always changes. Timeouts that are dropped stay
-// visible, because the planner reports them.
+// undoAdmission replaces in.HTTPRoute with the version that the manager last sent, before admission mutated it, and
+// reports whether it did so. Otherwise, RouteReady would wait for an update that a policy always changes. The observed
+// route is kept if the mutation is harmful, or if it dropped the timeouts, which the planner reports.
 func undoAdmission(memory *foreignmutations.Tracker, in *route.Input) bool {
 	if in.HTTPRoute == nil {
 		return false

@@ -23,8 +23,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 )
 
-// CacheOptions limits the informers to what Gangway reads: objects with Gangway's labels, without
-// managed fields, and some fields of Nodes, PersistentVolumeClaims and CRDs.
+// CacheOptions limits the informers to what Gangway reads. The cache holds only objects with Gangway's labels for the
+// kinds that Gangway creates, drops managed fields, and keeps only some fields of Nodes, PersistentVolumeClaims and
+// CRDs.
 func CacheOptions() cache.Options {
 	return cache.Options{
 		DefaultTransform: shareMemory(),
@@ -38,7 +39,8 @@ func CacheOptions() cache.Options {
 			&apiextensionsv1.CustomResourceDefinition{}: {Transform: keepName},
 		},
 		NewInformer: func(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
-			// ByObject cannot contain a type whose CRD may not be installed.
+			// These kinds get their selector here, because ByObject cannot contain a type whose CRD may not be
+			// installed.
 			_, isRoute := obj.(*gatewayv1.HTTPRoute)
 			if _, isUntyped := obj.(*unstructured.Unstructured); isRoute || isUntyped || schedulers.IsGang(obj) {
 				lw = withSelector(lw, gather.Selector(obj))
@@ -48,7 +50,7 @@ func CacheOptions() cache.Options {
 	}
 }
 
-// addCache adds a cache for objects that the selectors of the manager's own cache leave out.
+// addCache adds a separate cache to the manager, for objects that the main cache's selectors exclude.
 func addCache(mgr ctrl.Manager, namespaces []string, opts cache.Options) (cache.Cache, error) {
 	opts.HTTPClient, opts.Scheme, opts.Mapper = mgr.GetHTTPClient(), mgr.GetScheme(), mgr.GetRESTMapper()
 	for _, ns := range namespaces {
@@ -82,7 +84,8 @@ func withSelector(lw toolscache.ListerWatcher, s labels.Selector) toolscache.Lis
 	}
 }
 
-// keepTaintsAndReadiness drops the fields of a Node that do not show whether the Node is lost or cordoned.
+// keepTaintsAndReadiness is a cache transform that keeps only the Node fields that show whether the Node is lost or
+// cordoned.
 func keepTaintsAndReadiness(obj any) (any, error) {
 	node, ok := obj.(*corev1.Node)
 	if !ok {
@@ -100,8 +103,8 @@ func keepTaintsAndReadiness(obj any) (any, error) {
 	return kept, nil
 }
 
-// keepPhaseAndTimes drops the fields of a PersistentVolumeClaim that do not show whether it is bound and why not, is being
-// deleted, or is newer than a download to it.
+// keepPhaseAndTimes is a cache transform for PersistentVolumeClaims. It keeps only the fields that show whether the
+// claim is bound (and if not, why), whether it is being deleted, and whether it was created after a weights download.
 func keepPhaseAndTimes(obj any) (any, error) {
 	pvc, ok := obj.(*corev1.PersistentVolumeClaim)
 	if !ok {
@@ -117,7 +120,8 @@ func keepPhaseAndTimes(obj any) (any, error) {
 	return kept, nil
 }
 
-// keepName drops the metadata of a CRD that is not needed to notice a change.
+// keepName is a cache transform that drops a CRD's annotations, labels and managed fields, which are not needed to
+// notice a change.
 func keepName(obj any) (any, error) {
 	if crd, ok := obj.(*metav1.PartialObjectMetadata); ok {
 		crd.Annotations, crd.Labels, crd.ManagedFields = nil, nil, nil

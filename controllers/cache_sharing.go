@@ -11,11 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// sharedTemplates is the number of templates whose last object is remembered.
+// sharedTemplates is the number of Pod and Service templates for which shareMemory remembers the most recent object.
 const sharedTemplates = 512
 
-// shareMemory returns a transform that drops managed fields, and lets each object of a ServingGroup share memory with
-// the last one from the same template.
+// shareMemory returns a cache transform that reduces memory use. It drops managed fields, and makes each object in a
+// ServingGroup share its identical parts with the previous object from the same template.
 func shareMemory() toolscache.TransformFunc {
 	type template struct {
 		kind                          reflect.Type
@@ -24,7 +24,8 @@ func shareMemory() toolscache.TransformFunc {
 	last := lru.New(sharedTemplates)
 	return func(in any) (any, error) {
 		obj, ok := in.(metav1.Object)
-		// An informer can transform an object again, when others may already be reading it.
+		// An informer can transform an object a second time, when other goroutines may already be reading it, so leave
+		// such an object alone.
 		if !ok || obj.GetManagedFields() == nil {
 			return in, nil
 		}

@@ -39,22 +39,24 @@ const (
 	Gateways        Capability = "gateways.gateway.networking.k8s.io"
 	HTTPRoutes      Capability = "httproutes.gateway.networking.k8s.io"
 	ServiceMonitors Capability = "servicemonitors.monitoring.coreos.com"
-	// RoleScalingAdapters are Gangway's own, but an earlier version of its CRDs may be installed.
+	// RoleScalingAdapters is Gangway's own API. It is optional because the cluster may still have the CRDs of an
+	// earlier release.
 	RoleScalingAdapters Capability = "rolescalingadapters.gangway.dev"
 
-	// kubernetesGangs has no CRD to watch. It appears when the API server restarts with a feature gate, so it is polled.
+	// kubernetesGangs is Kubernetes' built-in PodGroup API. It has no CRD to watch, and appears when the API server
+	// restarts with a feature gate, so it is polled.
 	kubernetesGangs Capability = "podgroups.scheduling.k8s.io"
-	// kueueWorkloads is read only if Options.Kueue is set.
+	// kueueWorkloads is Kueue's Workload API. It is read only if Options.Kueue is set.
 	kueueWorkloads Capability = kueue.WorkloadCRD
 )
 
 // gangCapabilities maps the API of each gang scheduler to its Capability.
 var gangCapabilities = map[gang.API]Capability{volcano.API: PodGroups, kubernetes.API: kubernetesGangs, kueue.API: kueueWorkloads}
 
-// pollInterval is how often an API without a CRD is checked.
+// pollInterval is how often the manager checks whether an optional API without a CRD is served.
 const pollInterval = 15 * time.Second
 
-// capabilityVersions are the versions that Gangway uses.
+// capabilityVersions holds the version that Gangway uses of each optional API that has a CRD.
 var capabilityVersions = map[Capability]string{
 	PodGroups:           "v1beta1",
 	Gateways:            "v1",
@@ -64,7 +66,7 @@ var capabilityVersions = map[Capability]string{
 	kueueWorkloads:      kueue.GroupVersion.Version,
 }
 
-// capabilityObjects returns the kinds of an API that Gangway watches.
+// capabilityObjects returns an empty object of each kind that Gangway watches in an optional API.
 func capabilityObjects(of Capability) []client.Object {
 	for api, capability := range gangCapabilities {
 		if capability == of {
@@ -87,14 +89,15 @@ func capabilityObjects(of Capability) []client.Object {
 	}
 }
 
-// Capabilities reports which optional APIs the cluster serves. It reads the CRD of each one when it is
-// first needed, and again when the CRD changes, so that a CRD can be installed later without a restart.
+// Capabilities reports which optional APIs the cluster serves. It reads an API's CRD on first use, and again whenever
+// the CRD changes, so that a CRD can be installed later without restarting the manager.
 type Capabilities struct {
 	live      client.Reader
 	informers cache.Informers
-	// namespace is one that the manager watches; "" if it watches all.
+	// namespace is any namespace that the manager watches, or "" if it watches all namespaces. It is used to test
+	// whether a kind can be listed.
 	namespace string
-	// usesKueue is Options.Kueue. Without it, Kueue's API counts as not served, and is never read.
+	// usesKueue is a copy of Options.Kueue. If it is false, Kueue's API is treated as not served, and is never read.
 	usesKueue bool
 
 	mu       sync.Mutex
@@ -119,33 +122,33 @@ func NewCapabilities(live client.Reader, informers cache.Informers) *Capabilitie
 	}
 }
 
-// OnServed registers a function that indexes or watches the objects of an API. It runs once, before
-// Served first returns true. When it fails, Served returns the error, and the next call tries again.
-// Call OnServed before the manager starts. start must not call Capabilities.
+// OnServed registers start, a function that indexes or watches the objects of an optional API. It runs once, before
+// Served first returns true. If it fails, Served returns the error, and the next call retries it. Call OnServed before
+// the manager starts. start must not call methods of Capabilities.
 func (c *Capabilities) OnServed(of Capability, start func(context.Context) error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.onServed[of] = append(c.onServed[of], start)
 }
 
-// Changes returns a source that emits an event when one of these APIs is installed, removed or changes
-// its fields. Call it before the manager starts.
+// Changes returns a source that emits an event when one of the given APIs is installed or removed, or when its fields
+// change. Call it before the manager starts.
 func (c *Capabilities) Changes(h handler.EventHandler, of ...Capability) source.Source {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	// The events are equal, so one pending event is enough.
+	// All events are identical, so buffering one is enough.
 	to := make(chan event.GenericEvent, 1)
 	c.changes = append(c.changes, subscription{of: of, to: to})
 	return source.Channel(to, h)
 }
 
-// Served reports whether the API is served.
+// Served reports whether the cluster serves an optional API.
 func (c *Capabilities) Served(ctx context.Context, of Capability) (bool, error) {
 	s, err := c.get(ctx, of)
 	return s.Available, err
 }
 
-// HasSpecField reports whether the API is served and its spec has that field.
+// HasSpecField reports whether the cluster serves an optional API and the spec in its CRD has the given field.
 func (c *Capabilities) HasSpecField(ctx context.Context, of Capability, field string) (bool, error) {
 	s, err := c.get(ctx, of)
 	return s.Available && slices.Contains(s.SpecFields, field), err
@@ -179,13 +182,14 @@ func (c *Capabilities) detect(ctx context.Context, of Capability) (cluster.CRDVe
 	return cluster.CRDVersion{Available: served}, err
 }
 
-// startWatches calls the functions that OnServed registered, each one until it succeeds.
+// startWatches runs the functions that OnServed registered for an API, if the API is served. A function that fails is
+// retried by the next call, and one that succeeds is not run again.
 func (c *Capabilities) startWatches(ctx context.Context, of Capability, s cluster.CRDVersion) error {
 	if !s.Available || len(c.onServed[of]) == 0 {
 		return nil
 	}
-	// Discovery lists an API a moment after its CRD is established. A watch that starts in between
-	// retries only after 10 s and misses the deletions until then.
+	// Make sure that the informers can be created first, because discovery lists an API only shortly after its CRD is
+	// established. A watch that starts in between retries only after 10 s, and misses deletions until then.
 	for _, obj := range capabilityObjects(of) {
 		if _, err := c.informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false)); err != nil {
 			return fmt.Errorf("watch %s: %w", of, err)
@@ -200,7 +204,8 @@ func (c *Capabilities) startWatches(ctx context.Context, of Capability, s cluste
 	return nil
 }
 
-// Reconcile reads a CRD that has changed and notifies the subscribers of Changes.
+// Reconcile detects the current state of one optional API, and notifies the subscribers of Changes if the state has
+// changed.
 func (c *Capabilities) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	of := Capability(req.Name)
 	c.mu.Lock()
@@ -228,7 +233,8 @@ func (c *Capabilities) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Re
 	return result, nil
 }
 
-// notify sends an event to the subscribers of an API. It needs no lock, because they are fixed once the manager runs.
+// notify sends an event to the subscribers of an API. It does not need the lock, because the subscribers do not change
+// once the manager is running.
 func (c *Capabilities) notify(of Capability) {
 	for _, s := range c.changes {
 		if !slices.Contains(s.of, of) {
@@ -241,7 +247,8 @@ func (c *Capabilities) notify(of Capability) {
 	}
 }
 
-// SetupWithManager watches the metadata of the optional APIs' CRDs, and polls the API that has none.
+// SetupWithManager watches the metadata of the optional APIs' CRDs, and polls for Kubernetes' built-in PodGroup API,
+// which has no CRD.
 func (c *Capabilities) SetupWithManager(mgr ctrl.Manager, opts controller.Options) error {
 	optional := predicate.NewPredicateFuncs(func(obj client.Object) bool {
 		_, ok := capabilityVersions[Capability(obj.GetName())]

@@ -103,7 +103,7 @@ func (r *claimTemplateReconciler) watch(c controller.Controller, objects cache.C
 	specChanged := onUpdate(func(before, after client.Object) bool {
 		return before.GetUID() != after.GetUID() || before.GetGeneration() != after.GetGeneration()
 	})
-	// The claims in a Pod or a revision are immutable.
+	// The resource claims in a Pod or a ControllerRevision are immutable, so updates can be ignored.
 	addedOrDeleted := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool { return e.ObjectOld.GetUID() != e.ObjectNew.GetUID() }}
 	hasClaims := predicate.NewPredicateFuncs(func(obj client.Object) bool { return len(obj.(*corev1.Pod).Spec.ResourceClaims) > 0 })
 	template := &metav1.PartialObjectMetadata{}
@@ -121,7 +121,8 @@ func (r *claimTemplateReconciler) watch(c controller.Controller, objects cache.C
 	return nil
 }
 
-// Reconcile does one pass over the labelled templates of a namespace.
+// Reconcile updates the owners of the labelled ResourceClaimTemplates in a namespace, and deletes the obsolete
+// templates.
 func (r *claimTemplateReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if !r.isServed.Load() {
 		return ctrl.Result{}, nil
@@ -135,7 +136,7 @@ func (r *claimTemplateReconciler) Reconcile(ctx context.Context, req ctrl.Reques
 	changes, err = r.decide(ctx, req.Namespace, r.live)
 	errs := []error{err}
 	for _, change := range changes {
-		// If the template has changed or disappeared in the meantime, that event starts another pass.
+		// If the template has changed or disappeared in the meantime, that event triggers another reconcile.
 		if err := r.apply(ctx, change); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 			errs = append(errs, fmt.Errorf("change ResourceClaimTemplate %q: %w", change.Template.Name, err))
 		}
@@ -143,8 +144,9 @@ func (r *claimTemplateReconciler) Reconcile(ctx context.Context, req ctrl.Reques
 	return ctrl.Result{}, errors.Join(errs...)
 }
 
-// decide reads the models and revisions from the given reader. Templates can come from the cache because each write
-// has a precondition, and Pods because they are created only from a spec or a revision.
+// decide computes the changes to a namespace's ResourceClaimTemplates, reading the models and revisions through from.
+// Templates can always come from the cache, because each write has a precondition. So can Pods, because they are
+// created only from a spec or a revision.
 func (r *claimTemplateReconciler) decide(ctx context.Context, namespace string, from client.Reader) ([]claimtemplates.Change, error) {
 	templates := claimTemplateList()
 	if err := r.templates.List(ctx, templates, client.InNamespace(namespace)); err != nil {
@@ -160,7 +162,7 @@ func (r *claimTemplateReconciler) decide(ctx context.Context, namespace string, 
 	)
 	all := []client.ListOption{client.InNamespace(namespace), client.UnsafeDisableDeepCopy}
 	ofModels := append(slices.Clone(all), client.HasLabels{podmeta.LabelModelServing})
-	// The models are read last, which leaves a rollback the least time to go unnoticed.
+	// Read the models last, to minimize the time in which a rollback can go unnoticed.
 	err := errors.Join(r.client.List(ctx, &pods, ofModels...), from.List(ctx, &revisions, ofModels...), from.List(ctx, &models, all...))
 	if err != nil {
 		return nil, fmt.Errorf("list the users of ResourceClaimTemplates: %w", err)
@@ -168,7 +170,8 @@ func (r *claimTemplateReconciler) decide(ctx context.Context, namespace string, 
 	return claimtemplates.Decide(claimtemplates.Namespace{Templates: templates.Items, Models: models.Items, Revisions: revisions.Items, Pods: pods.Items}), nil
 }
 
-// apply fails with a conflict if the template differs from the version that the decision was based on.
+// apply deletes a template or patches its owner references. It fails with a conflict if the template differs from the
+// version that the decision was based on.
 func (r *claimTemplateReconciler) apply(ctx context.Context, change claimtemplates.Change) error {
 	template := change.Template.DeepCopy()
 	template.SetGroupVersionKind(claimTemplateKind)

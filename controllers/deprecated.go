@@ -2,7 +2,7 @@ package controllers
 
 import "context"
 
-// OnArrival was renamed.
+// OnArrival is the former name of OnServed.
 //
 // Deprecated: Use [Capabilities.OnServed].
 func (c *Capabilities) OnArrival(of Capability, start func(context.Context) error) {

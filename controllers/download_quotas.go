@@ -13,8 +13,8 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=resourcequotas,verbs=list;watch
 
-// IsQuotaFull reports whether a quota of a namespace needs the place of a finished Job. Without the permission to
-// watch quotas, none does.
+// IsQuotaFull reports whether a ResourceQuota in the namespace has reached its limit on Jobs or Pods, so that deleting
+// a finished download Job would free some quota. It returns false if the manager is not permitted to watch quotas.
 func (d *downloads) IsQuotaFull(ctx context.Context, namespace string) bool {
 	var quotas corev1.ResourceQuotaList
 	if !d.quotas.HasSynced() || d.cache.List(ctx, &quotas, client.InNamespace(namespace), client.UnsafeDisableDeepCopy) != nil {
@@ -28,7 +28,8 @@ func (d *downloads) IsQuotaFull(ctx context.Context, namespace string) bool {
 	return false
 }
 
-// modelsInFullQuota returns the models that have a Job in the namespace of a full quota.
+// modelsInFullQuota returns a request for each model with a download Job in the quota's namespace, if the quota has
+// reached its limit on Jobs or Pods.
 func (d *downloads) modelsInFullQuota(ctx context.Context, quota client.Object) (models []reconcile.Request) {
 	var jobs batchv1.JobList
 	isFull := weightsjob.IsFull(quota.(*corev1.ResourceQuota))

@@ -27,18 +27,19 @@ import (
 // +kubebuilder:rbac:groups="",resources=pods/log,verbs=get
 // +kubebuilder:rbac:groups="",resources=events,verbs=list
 
-// logTimeout is how long a kubelet that does not answer can delay a pass.
+// logTimeout limits how long an unresponsive kubelet can delay a reconcile that reads a download's log.
 const logTimeout = time.Second
 
 // downloads reads the Jobs that download weights, their Pods and their logs.
 //
-// No controller waits for its cache. So a manager whose role is from an earlier release, and lacks Jobs, still serves all models.
+// The controllers do not wait for its cache to sync. A manager whose RBAC role comes from an earlier release, and does
+// not cover Jobs, can therefore still reconcile all models.
 type downloads struct {
 	cache, live client.Reader
 	informers   []cache.Informer
 	quotas      cache.Informer
 	pods        corev1client.PodsGetter
-	// logs has the ends of logs, by the UID of the Pod.
+	// logs caches the tail of each download's log, by Pod UID.
 	logs *utilcache.Expiring
 }
 
@@ -69,7 +70,8 @@ func newDownloads(ctx context.Context, mgr ctrl.Manager, namespaces []string) (*
 	return d, nil
 }
 
-// dropScript drops the command of a Job or Pod, which is most of its size.
+// dropScript is a cache transform for download Jobs and their Pods. It drops the download script, which makes up most
+// of their size. For a Pod, it drops the whole spec.
 func dropScript(obj any) (any, error) {
 	switch o := obj.(type) {
 	case *batchv1.Job:
@@ -82,7 +84,8 @@ func dropScript(obj any) (any, error) {
 	return obj, nil
 }
 
-// watch starts a pass over a model when its Job or the Pod of that changes.
+// watch adds watches to b that reconcile a model when its download Job or the Job's Pod changes, or when a quota in its
+// namespace is full.
 func (d *downloads) watch(b *builder.Builder) {
 	for _, informer := range d.informers {
 		b.WatchesRawSource(&source.Informer{Informer: informer, Handler: handler.EnqueueRequestsFromMapFunc(namedByLabel(weightsjob.Label))})
@@ -99,18 +102,19 @@ func (d *downloads) reader() client.Reader {
 	return d.cache
 }
 
-// Get implements client.Reader.
+// Get implements client.Reader. It reads from the API server until the cache has synced.
 func (d *downloads) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	return d.reader().Get(ctx, key, obj, opts...)
 }
 
-// List implements client.Reader.
+// List implements client.Reader. It reads from the API server until the cache has synced.
 func (d *downloads) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	return d.reader().List(ctx, list, opts...)
 }
 
-// LogTail returns the end of the log of a running download, in the Pod of a Job or a model. It repeats its answer for a while, because each new progress
-// is a write of the status, which starts another pass. The log has only the progress, so an error is not passed on.
+// LogTail returns the last log lines of a running weights download, in either a Job's Pod or a model's Pod. The result
+// is cached for a while, because every change in progress causes a status update, which triggers another reconcile. The
+// log is needed only to report progress, so LogTail returns "" on an error.
 func (d *downloads) LogTail(ctx context.Context, pod *corev1.Pod) string {
 	isRunning := func(c corev1.ContainerStatus) bool { return c.Name == weightsjob.Container && c.State.Running != nil }
 	container := weightsjob.Container

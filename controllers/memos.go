@@ -10,9 +10,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// memos has a plan.Memo for each ModelServing.
+// memos holds a plan.Memo for each ModelServing, so that a reconcile can skip the healthy ServingGroups that have not
+// changed.
 type memos struct {
-	// off: the cache returns copies, which a Memo does not recognize.
+	// off disables the memos. It is set if the cache returns copies of objects, because a Memo recognizes objects by
+	// their addresses.
 	off bool
 	all sync.Map
 }

@@ -33,9 +33,9 @@ import (
 // modelServingController is the name of the controller in logs and metrics.
 const modelServingController = "modelserving"
 
-// ModelServingReconciler reconciles ModelServings. Between passes it keeps only the back-off of failed
-// passes, their pace, the groups at rest, what admission has changed, the writes that the cache does not show yet, and which role replicas it has
-// recently reported as running.
+// ModelServingReconciler reconciles ModelServings. The only state that it keeps between reconciles is the backoff after
+// failures, the pacing of reconciles, which ServingGroups are healthy and unchanged, the mutations made by admission,
+// the writes that the cache does not show yet, and the role replicas that it recently reported as running.
 type ModelServingReconciler struct {
 	client   client.Client
 	gather   *gather.ModelServings
@@ -49,18 +49,20 @@ type ModelServingReconciler struct {
 	admitted *foreignmutations.Tracker
 	memory   managermemory.Limit
 	reported *cache.Expiring
-	// hashes is Options.RevisionHashes.
+	// useRevisionHashes is a copy of Options.RevisionHashes. If it is true, the status reports revision hashes instead
+	// of names.
 	hashes bool
 }
 
-// While the cache does not show the manager's own writes, a pass is retried after cacheRetry or at the
-// next change. After cacheTimeout the pass reads the written objects from the API server.
+// While the cache does not show the manager's own writes, a reconcile is retried after cacheRetry or on the next event.
+// After cacheTimeout, the reconcile reads the written objects from the API server.
 const (
 	cacheRetry   = 100 * time.Millisecond
 	cacheTimeout = 2 * time.Second
 )
 
-// memoryRetry is how often a model without memory looks whether others have freed some.
+// memoryRetry is how often the manager rechecks a model that does not fit in the manager's memory, in case other models
+// have freed some.
 const memoryRetry = 10 * time.Second
 
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=get;list;watch
@@ -75,9 +77,9 @@ const memoryRetry = 10 * time.Second
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,verbs=get;list;watch
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// Reconcile does one pass: gather, plan, apply, update the status and emit Events. Failed writes are
-// reported in the status and retried with a back-off. Reconcile returns an error only when it cannot
-// compute or write the status.
+// Reconcile gathers a ModelServing's state, computes a plan, applies it, updates the status and emits Events. Failed
+// writes are reported in the status and retried with backoff. Reconcile returns an error only when it cannot compute or
+// write the status.
 func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	ms := &workloadv1alpha1.ModelServing{}
 	if err := r.client.Get(ctx, req.NamespacedName, ms); err != nil {
@@ -138,7 +140,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	}
 	faults := action.Retriable(result.Faults)
 	if ctx.Err() != nil {
-		return ctrl.Result{}, ctx.Err() // The manager is stopping; the next one finds the written objects.
+		return ctrl.Result{}, ctx.Err() // The manager is stopping. The next leader will find the objects that were written.
 	}
 
 	status, events := p.StatusAfter(snapshot, faults, now)
@@ -148,7 +150,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	observed, wrote, err := r.write(ctx, observed, status)
 	if err != nil {
 		if wroteFirst {
-			r.emit(ctx, ms, p.Events) // The next pass finds these transitions in the status, and does not report them.
+			r.emit(ctx, ms, p.Events) // The next reconcile will find these transitions in the status, and will not report them.
 		}
 		return r.retry(req, err)
 	}
@@ -165,15 +167,16 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	return ctrl.Result{RequeueAfter: p.RequeueAfter}, nil
 }
 
-// forgetDeleted drops a deleted model's moves and metrics. It also runs while a finalizer keeps the model, because the metrics would
-// otherwise stay at their last values.
+// forgetDeleted drops a deleted model's metrics and its pending moves to other nodes. It also runs while a finalizer
+// keeps the model, because the metrics would otherwise stay at their last values.
 func (r *ModelServingReconciler) forgetDeleted(name types.NamespacedName) {
 	r.gather.Moves.Forget(name)
 	metrics.DeleteModelServing(name)
 	disruptionmetrics.Delete(name)
 }
 
-// compute returns no writes for a model whose Pods would exhaust the memory, and so stop the manager for all models.
+// compute returns the plan for a snapshot. If the model's Pods would exhaust the manager's memory, which would stop the
+// manager for all models, the plan only reports an invalid spec and does not write any objects.
 func (r *ModelServingReconciler) compute(ctx context.Context, s state.Snapshot, now time.Time) plan.Plan {
 	all := func() []workloadv1alpha1.ModelServing {
 		var list workloadv1alpha1.ModelServingList
@@ -199,7 +202,8 @@ func (r *ModelServingReconciler) isOutdated(ctx context.Context, ms *workloadv1a
 	return apierrors.IsNotFound(err) || err == nil && (now.UID != ms.UID || now.Generation != ms.Generation || now.DeletionTimestamp != nil)
 }
 
-// asStored returns a planned status with the revisions in the form that the options ask for.
+// asStored returns a planned status as it should be stored. If Options.RevisionHashes is set, the revision names are
+// replaced by their hashes.
 func (r *ModelServingReconciler) asStored(ms *workloadv1alpha1.ModelServing, status workloadv1alpha1.ModelServingStatus) workloadv1alpha1.ModelServingStatus {
 	if r.hashes {
 		status.CurrentRevision = names.RevisionHash(ms.Name, status.CurrentRevision)
@@ -208,7 +212,8 @@ func (r *ModelServingReconciler) asStored(ms *workloadv1alpha1.ModelServing, sta
 	return status
 }
 
-// write updates the status when it differs, and counts the recoveries and moves that it records.
+// write updates the ModelServing's status if it has changed, and counts the new recoveries and node moves in the
+// metrics.
 func (r *ModelServingReconciler) write(ctx context.Context, observed *workloadv1alpha1.ModelServing, status workloadv1alpha1.ModelServingStatus) (now *workloadv1alpha1.ModelServing, wrote bool, err error) {
 	now, wrote, err = apply.Status(ctx, r.client, observed, func(ms *workloadv1alpha1.ModelServing) {
 		status.DeepCopyInto(&ms.Status)
@@ -221,7 +226,8 @@ func (r *ModelServingReconciler) write(ctx context.Context, observed *workloadv1
 	return now, wrote, err
 }
 
-// waitForCache requeues a pass until the cache shows the pending writes.
+// waitForCache requeues a reconcile because the cache does not show the manager's pending writes yet. After
+// cacheTimeout, it checks the writes against the API server, and returns an error if that does not resolve any of them.
 func (r *ModelServingReconciler) waitForCache(ctx context.Context, s state.Snapshot, pending *pendingWrites) (ctrl.Result, error) {
 	lag := time.Since(pending.last)
 	if lag < cacheTimeout {
@@ -237,7 +243,8 @@ func (r *ModelServingReconciler) waitForCache(ctx context.Context, s state.Snaps
 	return ctrl.Result{}, fmt.Errorf("the cache does not show %s after %s", pending.first(), lag.Round(time.Second))
 }
 
-// retry requeues a pass that could not write the status. A conflict is no error: the cache was stale.
+// retry returns the result for a reconcile that failed to write the status. A conflict only means that the cache was
+// stale, so it is requeued with backoff instead of being reported as an error.
 func (r *ModelServingReconciler) retry(req ctrl.Request, err error) (ctrl.Result, error) {
 	if apierrors.IsConflict(err) {
 		return ctrl.Result{RequeueAfter: r.failures.When(req)}, nil
@@ -257,7 +264,8 @@ func (r *ModelServingReconciler) emit(ctx context.Context, ms *workloadv1alpha1.
 	}
 }
 
-// reportRunning emits one Event for each start of a role replica.
+// reportRunning emits an Event for each role replica that has started running, unless that startup was already
+// reported.
 func (r *ModelServingReconciler) reportRunning(ms *workloadv1alpha1.ModelServing, all []plan.Running) {
 	for _, running := range all {
 		if _, reported := r.reported.Get(running); !reported {
@@ -267,7 +275,7 @@ func (r *ModelServingReconciler) reportRunning(ms *workloadv1alpha1.ModelServing
 	}
 }
 
-// earlier returns the shorter of two waits; 0 means never.
+// earlier returns the shorter of two requeue delays, where 0 means never.
 func earlier(a, b time.Duration) time.Duration {
 	if a == 0 || b == 0 {
 		return max(a, b)

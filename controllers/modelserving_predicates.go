@@ -15,8 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// onUpdate returns a predicate that drops updates for which changed returns false. These include the
-// updates of a resync: the resync of the ModelServing itself is enough.
+// onUpdate returns a predicate that drops the update events for which changed returns false. That includes periodic
+// resyncs, which is safe because the resync of the ModelServing itself is enough.
 func onUpdate[T client.Object](changed func(before, after T) bool) predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok := e.ObjectOld.(T)
@@ -25,14 +25,15 @@ func onUpdate[T client.Object](changed func(before, after T) bool) predicate.Pre
 	}}
 }
 
-// changedPredicate drops updates without a change.
+// changedPredicate drops update events in which the resourceVersion is unchanged.
 func changedPredicate() predicate.Predicate {
 	return onUpdate(func(before, after client.Object) bool {
 		return before.GetResourceVersion() != after.GetResourceVersion()
 	})
 }
 
-// podPredicate drops updates of fields that no planner reads: addresses, probe times, resource usage.
+// podPredicate drops Pod updates that change only fields that the planners do not read, such as addresses, probe times
+// and resource usage.
 func podPredicate() predicate.Predicate { return onUpdate(podChanged) }
 
 func podChanged(before, after *corev1.Pod) bool {
@@ -67,15 +68,16 @@ func sameContainer(a, b corev1.ContainerStatus) bool {
 		equality.Semantic.DeepEqual(a.LastTerminationState, b.LastTerminationState)
 }
 
-// podGroupPredicate drops updates of fields that no planner reads.
+// podGroupPredicate drops updates of PodGroups and Kueue Workloads that change only fields that the planners do not
+// read.
 func podGroupPredicate() predicate.Predicate {
 	return onUpdate(func(before, after client.Object) bool {
 		return metaChanged(before, after) || schedulers.APIOf(after).Changed(before, after)
 	})
 }
 
-// nodePredicate passes deletions of Nodes and changes that show whether a Node goes away or is cordoned. A new Node
-// has no Pods yet.
+// nodePredicate passes Node deletions, and the updates that show whether a Node is disrupted or cordoned. It drops
+// creations, because a new Node has no Pods yet.
 func nodePredicate() predicate.Predicate {
 	p := onUpdate(nodeChanged).(predicate.Funcs)
 	p.CreateFunc = func(event.CreateEvent) bool { return false }
@@ -87,7 +89,7 @@ func nodeChanged(before, after *corev1.Node) bool {
 		readiness(before) != readiness(after) || nodestate.IsShuttingDown(before) != nodestate.IsShuttingDown(after)
 }
 
-// queuePredicate passes only updates of a Namespace that change the queue of its PodGroups.
+// queuePredicate passes only the Namespace updates that change the annotation with the Volcano queue for its PodGroups.
 func queuePredicate() predicate.Predicate {
 	p := onUpdate(func(before, after client.Object) bool {
 		return before.GetAnnotations()[names.AnnotationQueue] != after.GetAnnotations()[names.AnnotationQueue]

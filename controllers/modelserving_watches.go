@@ -39,7 +39,8 @@ import (
 
 // +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
 
-// newMoveGate returns a gate that logs failed capacity checks. The gate caches a failure, so it is logged once for all models.
+// newMoveGate returns the gate that checks whether the cluster has capacity to move a failing replica to another node.
+// It logs failed checks. The gate caches a failure, so it is logged once for all models.
 func newMoveGate(mgr ctrl.Manager, opts Options) *moveroom.Gate {
 	return &moveroom.Gate{Now: opts.Clock.Now, Read: func(ctx context.Context) (capacity.View, error) {
 		view, err := nodeinventory.ReadSummary(ctx, mgr.GetAPIReader())
@@ -152,8 +153,9 @@ func onEvent(enqueue func(context.Context, client.Object, workqueue.TypedRateLim
 	}
 }
 
-// enqueueOwner enqueues the ModelServing that controls an object or may adopt it, by name. Objects of a deleted
-// ModelServing of the same name count too: the new one waits for their names.
+// enqueueOwner returns a handler that enqueues the ModelServing that controls an object or may adopt it. It matches by
+// name, so objects of a deleted ModelServing trigger its successor of the same name, which is waiting for their names
+// to become free.
 func enqueueOwner(pace *pace) handler.EventHandler {
 	return onEvent(func(_ context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		addOwner(q, pace, obj)
@@ -171,7 +173,9 @@ func addOwner(q workqueue.TypedRateLimitingInterface[reconcile.Request], pace *p
 	}
 }
 
-// enqueueOwnerOfGang is enqueueOwner for gangs. A gang that its scheduler has just created is owned only by its Pods.
+// enqueueOwnerOfGang returns a handler that enqueues the ModelServing to which a gang (a PodGroup or Kueue Workload)
+// belongs. A gang that the scheduler has just created is owned only by its Pods, so its ModelServing is found through a
+// Pod.
 func enqueueOwnerOfGang(pods client.Reader, pace *pace) handler.EventHandler {
 	return onEvent(func(ctx context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		addOwner(q, pace, obj)
@@ -188,12 +192,12 @@ func enqueueOwnerOfGang(pods client.Reader, pace *pace) handler.EventHandler {
 	})
 }
 
-// indexNode finds Pods by their Node.
+// indexNode is the name of the cache index of Pods by node name.
 const indexNode = "gangway.node"
 
 func nodeOfPod(obj client.Object) []string { return []string{obj.(*corev1.Pod).Spec.NodeName} }
 
-// enqueueOwnersOn enqueues the ModelServings with Pods on a node.
+// enqueueOwnersOn returns a handler for Node events that enqueues the ModelServings with Pods on that Node.
 func enqueueOwnersOn(reader client.Reader) handler.EventHandler {
 	return onEvent(func(ctx context.Context, node client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		var pods corev1.PodList
@@ -210,7 +214,8 @@ func enqueueOwnersOn(reader client.Reader) handler.EventHandler {
 	})
 }
 
-// enqueueDrainedFrom enqueues the ModelServings that follow the drain of a node.
+// enqueueDrainedFrom returns a handler for Node events that enqueues the ModelServings whose status is tracking a drain
+// of that Node.
 func enqueueDrainedFrom(reader client.Reader) handler.EventHandler {
 	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, node client.Object) (requests []reconcile.Request) {
 		var all workloadv1alpha1.ModelServingList
@@ -226,7 +231,8 @@ func enqueueDrainedFrom(reader client.Reader) handler.EventHandler {
 	})
 }
 
-// enqueueModelServings enqueues all ModelServings in a namespace.
+// enqueueModelServings returns a handler that enqueues all ModelServings in the namespace that the given function
+// returns for the event's object.
 func enqueueModelServings(reader client.Reader, namespace func(client.Object) string) handler.EventHandler {
 	return onEvent(func(ctx context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		var all workloadv1alpha1.ModelServingList

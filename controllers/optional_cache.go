@@ -18,16 +18,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
-// optionalCache holds objects of a kind that the manager may not be permitted to read. In the manager's cache, such a
-// kind would block every read of it, and the start of the controller.
+// optionalCache caches a kind that the manager may not be permitted to read. In the manager's main cache, a missing
+// permission would block every read of that kind, and keep the controller from starting.
 type optionalCache struct {
 	informer toolscache.SharedIndexInformer
 	live     client.Reader
-	// last is the result of the informer's last request.
+	// last holds the error, or nil, from the informer's most recent list or watch request.
 	last atomic.Pointer[error]
 }
 
-// newOptionalCache returns a cache of one object or, with an empty key, of all. The caller runs its informer.
+// newOptionalCache returns a cache of the object named by only, or of all objects of its kind if only is empty. The
+// caller must run the cache's informer.
 func newOptionalCache(c client.WithWatch, obj client.Object, list client.ObjectList, only client.ObjectKey) (*optionalCache, error) {
 	oc := &optionalCache{live: c}
 	options := func(o metav1.ListOptions) *client.ListOptions {
@@ -53,13 +54,15 @@ func newOptionalCache(c client.WithWatch, obj client.Object, list client.ObjectL
 		return nil, err
 	}
 	return oc, oc.informer.SetWatchErrorHandlerWithContext(func(ctx context.Context, r *toolscache.Reflector, err error) {
-		if !volcano.IsHidden(err) { // The manager reports missing permissions when it starts.
+		if !volcano.IsHidden(err) { // The manager already reports missing permissions at startup.
 			toolscache.DefaultWatchErrorHandler(ctx, r, err)
 		}
 	})
 }
 
-// get returns an object that must not be changed. While the informer is not up to date, it asks the API server.
+// get copies the object with the given key to into. The result shares memory with the cache, and must not be modified.
+// While the informer is not up to date, get reads from the API server. If the kind is forbidden or not installed, it
+// returns the informer's error.
 func (oc *optionalCache) get(ctx context.Context, key client.ObjectKey, into client.Object) error {
 	switch last := oc.last.Load(); {
 	case last != nil && volcano.IsHidden(*last):

@@ -27,13 +27,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ownWrites tracks the writes of this manager that the cache does not show yet. A planner that does
-// not see them could delete the PodGroup of new Pods or mix revisions in a group, so a pass waits
-// until the cache shows them. A restart loses nothing: the cache of a new manager starts with the
-// current state of the API server.
+// ownWrites tracks this manager's writes that the cache does not show yet. A planner that missed them could delete the
+// PodGroup of new Pods or mix revisions in a ServingGroup, so a reconcile waits until the cache shows them. Nothing is
+// lost on a restart, because a new manager's cache starts from the API server's current state.
 //
-// It compares resourceVersions. Unlike a count of expected events, they cannot be wrong, and unlike
-// live lists, they cost the API server nothing.
+// It compares resourceVersions. Unlike a count of expected events, they cannot be wrong, and unlike uncached lists,
+// they put no load on the API server.
 type ownWrites struct {
 	mu sync.Mutex
 	of map[types.NamespacedName]*pendingWrites
@@ -42,8 +41,8 @@ type ownWrites struct {
 // pendingWrites are the writes for one ModelServing that the cache does not show yet.
 type pendingWrites struct {
 	owner types.UID
-	// status is the resourceVersion of the ModelServing after the last status update; "" when the
-	// cache shows it.
+	// status is the ModelServing's resourceVersion after the last status update, or "" once the cache shows that
+	// update.
 	status string
 	writes []apply.Written
 	// last is the time of the last write.
@@ -52,7 +51,7 @@ type pendingWrites struct {
 
 func newOwnWrites() *ownWrites { return &ownWrites{of: map[types.NamespacedName]*pendingWrites{}} }
 
-// record adds the writes of a pass over ms.
+// record tracks the writes that a reconcile of ms has made. It ignores the kinds that are not in cacheSelectors.
 func (o *ownWrites) record(ms *workloadv1alpha1.ModelServing, writes []apply.Written) {
 	for _, w := range writes {
 		if cacheSelectors[w.Kind] != nil {
@@ -62,7 +61,7 @@ func (o *ownWrites) record(ms *workloadv1alpha1.ModelServing, writes []apply.Wri
 	}
 }
 
-// recordStatus adds a status update of ms.
+// recordStatus tracks a status update. ms is the object that the update returned.
 func (o *ownWrites) recordStatus(ms *workloadv1alpha1.ModelServing) {
 	p := o.get(ms)
 	p.status, p.last = ms.ResourceVersion, time.Now()
@@ -86,7 +85,8 @@ func (o *ownWrites) forget(key types.NamespacedName) {
 	delete(o.of, key)
 }
 
-// missingIn drops the writes that the snapshot shows and returns the others; nil when there are none.
+// missingIn returns the writes that the snapshot does not show yet, or nil if there are none. It stops tracking the
+// writes that the snapshot shows.
 func (o *ownWrites) missingIn(s state.Snapshot) *pendingWrites {
 	p := o.get(s.ModelServing)
 	if p.status != "" && !isOlder(s.ModelServing.ResourceVersion, p.status) {
@@ -102,9 +102,9 @@ func (o *ownWrites) missingIn(s state.Snapshot) *pendingWrites {
 	return nil
 }
 
-// verify reads the objects of the pending writes from the API server. It drops the writes whose
-// object the snapshot shows in its current state, and those that the cache will never show: the
-// object was deleted, or lost the labels that the cache selects by.
+// verify checks the pending writes against the API server. It drops a write if the snapshot already shows the object's
+// current state. That includes an object that the cache will never show, because it was deleted or has lost the labels
+// that the cache selects by.
 func (p *pendingWrites) verify(ctx context.Context, live client.Reader, s state.Snapshot) error {
 	snapshot := newSnapshotIndex(s)
 	var left []apply.Written
@@ -128,7 +128,7 @@ func (p *pendingWrites) verify(ctx context.Context, live client.Reader, s state.
 	return nil
 }
 
-// first describes one of the pending writes.
+// first describes the first pending write, for an error message.
 func (p *pendingWrites) first() string {
 	if len(p.writes) == 0 {
 		return "its own status"
@@ -136,14 +136,15 @@ func (p *pendingWrites) first() string {
 	return fmt.Sprintf("the %s of %s %q", p.writes[0].Verb, p.writes[0].Kind, p.writes[0].Name)
 }
 
-// The kinds that a snapshot lists. An HTTPRoute needs no tracking: its resourceVersion is enough.
+// These are kinds that a snapshot lists, and whose writes are tracked. HTTPRoutes do not need tracking, because their
+// resourceVersion is enough to detect a stale write.
 const (
 	kindPod                = "Pod"
 	kindService            = "Service"
 	kindControllerRevision = "ControllerRevision"
 )
 
-// cacheSelectors are the label selectors of the caches of these kinds.
+// cacheSelectors maps each kind whose writes are tracked to the label selector that the cache uses for it.
 var cacheSelectors = func() map[string]labels.Selector {
 	selectors := map[string]labels.Selector{
 		kindPod:                gather.Selector(&corev1.Pod{}),
@@ -156,10 +157,11 @@ var cacheSelectors = func() map[string]labels.Selector {
 	return selectors
 }()
 
-// snapshotIndex maps kind and name to the objects of a snapshot.
+// snapshotIndex looks up the objects in a snapshot by kind and name.
 type snapshotIndex map[objectKey]metav1.Object
 
-// objectKey has the API group, because each gang scheduler has a kind PodGroup.
+// objectKey identifies an object in a snapshot. It includes the API group, because several gang schedulers have a kind
+// named PodGroup.
 type objectKey struct {
 	kind schema.GroupKind
 	name string
@@ -193,15 +195,15 @@ func (i snapshotIndex) shows(w apply.Written) bool {
 	case action.Delete:
 		return !ok || current.GetUID() != w.UID || current.GetDeletionTimestamp() != nil
 	case action.ForceDelete:
-		// A finalizer can keep the object for any time.
+		// A finalizer can keep the object indefinitely, so a grace period of zero is enough.
 		return !ok || current.GetUID() != w.UID || ptr.Deref(current.GetDeletionGracePeriodSeconds(), 1) == 0
 	default:
 		return true
 	}
 }
 
-// matches reports whether the snapshot shows the current state of an object; nil means that the
-// cache does not contain the object.
+// matches reports whether the snapshot shows current, the API server's version of the object that w wrote. A nil
+// current means that the object should be absent from the snapshot.
 func (i snapshotIndex) matches(w apply.Written, current *metav1.PartialObjectMetadata) bool {
 	o, ok := i[objectKey{w.GroupKind(), w.Name}]
 	if current == nil || !ok {
@@ -210,7 +212,8 @@ func (i snapshotIndex) matches(w apply.Written, current *metav1.PartialObjectMet
 	return o.GetUID() == current.UID && o.GetResourceVersion() == current.ResourceVersion
 }
 
-// isOlder compares two resourceVersions of one kind. It returns false when one of them is no number.
+// isOlder reports whether resourceVersion a is older than b. Both must belong to the same kind. It returns false if
+// either is not a number.
 func isOlder(a, b string) bool {
 	c, err := resourceversion.CompareResourceVersion(a, b)
 	return err == nil && c < 0

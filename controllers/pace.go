@@ -15,19 +15,22 @@ import (
 )
 
 const (
-	// settle is the delay between a change of an owned object and the pass for it. The Pods of a group
-	// become Ready one after the other, and one pass for all of them is enough.
+	// settleDelay is the minimum delay between a change to an owned object and the resulting reconcile. The Pods of a
+	// ServingGroup become Ready one after another, and the delay lets one reconcile handle all of them.
 	settle = 50 * time.Millisecond
-	// A pass takes time for each Pod, so the passes for a large model keep a distance.
+	// A reconcile takes time for each Pod, so the reconciles of a large model are spaced out by pausePerPod for each
+	// Pod, up to maxPause.
 	pausePerPod = time.Millisecond
 	maxPause    = time.Second
 )
 
-// pace saves passes. If its state is lost, there is one more.
+// pacer reduces the number of reconciles, by batching changes to owned objects and by ignoring some of the manager's
+// own status updates. Losing its state only causes an extra reconcile.
 type pace struct {
-	// next is the earliest time of a pass for changes of owned objects.
+	// next maps each ModelServing to the earliest time at which a change to an owned object may trigger a reconcile.
 	next sync.Map
-	// reported is the resourceVersion that a pass replaced by an update of the status that needs no further pass.
+	// expectedUpdates maps a ModelServing to the resourceVersion that the manager is replacing with a status update
+	// that does not need another reconcile.
 	reported sync.Map
 }
 
@@ -35,7 +38,8 @@ func (p *pace) passed(key types.NamespacedName, pods int) {
 	p.next.Store(key, time.Now().Add(min(time.Duration(pods)*pausePerPod, maxPause)))
 }
 
-// delay returns the time from a change of an owned object to its pass. The first change after a quiet time is not held.
+// delay returns how long to wait before reconciling a ModelServing after one of its objects has changed. The first
+// change after a quiet period waits only for settleDelay.
 func (p *pace) delay(key types.NamespacedName) time.Duration {
 	if next, ok := p.next.Load(key); ok {
 		return max(settle, time.Until(next.(time.Time)))
@@ -48,17 +52,20 @@ func (p *pace) forget(key types.NamespacedName) {
 	p.reported.Delete(key)
 }
 
-// expectStatus is called before the status is updated. If another client is faster, the pass fails and is repeated.
+// expectStatus must be called before the status of ms is updated. If the update changes only readiness information,
+// expectStatus arranges for predicate to drop the resulting event. If another client updates ms first, the status
+// update fails and the reconcile is retried.
 func (p *pace) expectStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.ModelServingStatus) {
 	if equality.Semantic.DeepEqual(withoutReadiness(&ms.Status), withoutReadiness(status)) && !equality.Semantic.DeepEqual(&ms.Status, status) {
 		p.reported.Store(client.ObjectKeyFromObject(ms), ms.ResourceVersion)
 	}
 }
 
-// withoutReadiness returns the part of a status that records decisions, which the next pass continues.
+// withoutReadiness returns st without the ready counts and conditions that only report observed state. What remains are
+// the recorded decisions, which the next reconcile acts on.
 func withoutReadiness(st *workloadv1alpha1.ModelServingStatus) *workloadv1alpha1.ModelServingStatus {
 	if len(st.Recoveries)+len(st.Removals)+len(st.Groups)+len(st.InPlaceUpdates) > 0 {
-		return st // These end with the conditions.
+		return st // These operations finish depending on the conditions, so keep everything.
 	}
 	st = st.DeepCopy()
 	st.AvailableReplicas, st.ServingReplicas = 0, 0
@@ -73,10 +80,10 @@ func withoutReadiness(st *workloadv1alpha1.ModelServingStatus) *workloadv1alpha1
 	return st
 }
 
-// predicate drops the updates that expectStatus announced.
+// predicate returns a predicate that drops the events for the status updates that expectStatus announced.
 func (p *pace) predicate() predicate.Predicate {
 	return onUpdate(func(before, after *workloadv1alpha1.ModelServing) bool {
-		// After a broken watch, one event stands for several updates.
+		// After a watch is interrupted, one event can cover several updates, so check that nothing else has changed.
 		return !p.reported.CompareAndDelete(client.ObjectKeyFromObject(after), before.ResourceVersion) ||
 			before.Generation != after.Generation || metaChanged(before, after) ||
 			!equality.Semantic.DeepEqual(withoutReadiness(&before.Status), withoutReadiness(&after.Status))

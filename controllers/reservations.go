@@ -17,13 +17,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// reservations are what Volcano keeps for gangs that wait for nodes. The manager's cache has only the PodGroups of
-// ModelServings, but any workload can hold a queue, also a VLLMService.
+// reservations tracks the resources that Volcano reserves for admitted gangs that are still waiting for nodes. It needs
+// its own informer, because the manager's cache has only the PodGroups of ModelServings, while any workload, including
+// a VLLMService, can block a queue.
 type reservations struct {
 	informer toolscache.SharedIndexInformer
 }
 
-// indexReserving is the name of the index of PodGroups with a reservation, and its only value.
+// indexReserving is the name of the index of PodGroups for which Volcano has reserved resources. It is also the only
+// value in that index.
 const indexReserving = "reserving"
 
 func newReservations(c client.WithWatch) (reservations, error) {
@@ -84,7 +86,7 @@ func (r reservations) addTo(s state.Snapshot) {
 		return
 	}
 	if !r.informer.HasSynced() {
-		scheduler.RecallBlocker(s.ModelServing.Status.Conditions) // A new leader keeps the message until it knows better.
+		scheduler.RecallBlocker(s.ModelServing.Status.Conditions) // A new leader keeps the reported cause until its informer has synced.
 		return
 	}
 	scheduler.Queue.Reservations = r.list()
@@ -98,10 +100,12 @@ func (r reservations) list() (all []volcano.Reservation) {
 	return all
 }
 
-// queueCheck is how often the queue is read for a VLLMService whose Pods wait. Its changes start no pass.
+// queueCheckInterval is how often a VLLMService with waiting Pods is reconciled to reread its Volcano queue. Changes to
+// the queue do not trigger a reconcile.
 const queueCheck = 10 * time.Second
 
-// explainPods tells the Pods of a VLLMService what keeps them out of their queue. It returns when to do so again, or 0.
+// explainPods replaces the waiting Pods in a VLLMService's snapshot with copies that explain why Volcano has not
+// admitted them to their queue. It returns the delay until the next check, or 0 if no Pod is waiting.
 func (s *schedulerObjects) explainPods(ctx context.Context, snapshot *vllm.Snapshot) (again time.Duration, err error) {
 	if !slices.ContainsFunc(snapshot.Pods, volcano.IsWaiting) {
 		return 0, nil
@@ -109,7 +113,7 @@ func (s *schedulerObjects) explainPods(ctx context.Context, snapshot *vllm.Snaps
 	gangs := s.reservations.informer
 	snapshot.Pods = slices.Clone(snapshot.Pods)
 	for i, pod := range snapshot.Pods {
-		cached, _, _ := gangs.GetStore().GetByKey(toolscache.NewObjectName(pod.Namespace, volcano.API.GangOf(pod)).String()) // A map has no errors.
+		cached, _, _ := gangs.GetStore().GetByKey(toolscache.NewObjectName(pod.Namespace, volcano.API.GangOf(pod)).String()) // A lookup in the in-memory store cannot fail.
 		switch pg, exists := cached.(*volcano.PodGroup); {
 		case !volcano.IsWaiting(pod):
 		case !gangs.HasSynced():

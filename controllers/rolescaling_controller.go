@@ -37,8 +37,8 @@ import (
 // roleScalingController is the name of the controller in logs and metrics.
 const roleScalingController = "rolescaling"
 
-// RoleScalingReconciler writes the numbers of RoleScalingAdapters to the roles of a ModelServing. A request has the name
-// of the ModelServing, because its adapters depend on each other.
+// RoleScalingReconciler copies the replica counts of RoleScalingAdapters to the roles of a ModelServing. Requests are
+// keyed by the ModelServing's name, because its adapters depend on each other.
 type RoleScalingReconciler struct {
 	client   client.Client
 	served   func(context.Context) (bool, error)
@@ -46,7 +46,7 @@ type RoleScalingReconciler struct {
 	failures workqueue.TypedRateLimiter[reconcile.Request]
 }
 
-// Reconcile does one pass over all adapters of a ModelServing.
+// Reconcile processes all RoleScalingAdapters of one ModelServing.
 func (r *RoleScalingReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if served, err := r.served(ctx); !served || err != nil {
 		return ctrl.Result{}, err
@@ -74,7 +74,7 @@ func (r *RoleScalingReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 		if err != nil && !apierrors.IsConflict(err) {
 			return ctrl.Result{}, client.IgnoreNotFound(err)
 		}
-		retry = retry || rejected || err != nil // After a conflict, the cache was stale.
+		retry = retry || rejected || err != nil // A conflict means that the cache was stale.
 	}
 	if retry {
 		return ctrl.Result{RequeueAfter: r.failures.When(req)}, nil
@@ -83,7 +83,9 @@ func (r *RoleScalingReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	return ctrl.Result{}, nil
 }
 
-// carryOut writes what was decided for an adapter. rejected: the API server does not accept the number.
+// applyDecision performs the writes for one RoleScalingAdapter: it initializes the adapter's replicas and scales the
+// role if needed, and then updates the adapter's status. rejected is true if the API server did not accept the role's
+// new replica count.
 func (r *RoleScalingReconciler) carryOut(ctx context.Context, ms *workloadv1alpha1.ModelServing, d rolescaling.Decision) (rejected bool, err error) {
 	adapter := d.Adapter
 	if d.Initial != nil {
@@ -114,8 +116,8 @@ func (r *RoleScalingReconciler) carryOut(ctx context.Context, ms *workloadv1alph
 	return rejected, err
 }
 
-// scale changes the number of replicas of a role, and nothing else: the spec can have fields that this version of
-// Gangway does not know. It fails with a conflict if ms has changed.
+// scale patches a role's replica count and nothing else, because the spec can have fields that this version of Gangway
+// does not know. It fails with a conflict if ms has changed.
 func (r *RoleScalingReconciler) scale(ctx context.Context, ms *workloadv1alpha1.ModelServing, adapter string, c rolescaling.Change) error {
 	patch, err := json.Marshal([]map[string]any{
 		{"op": "replace", "path": "/metadata/resourceVersion", "value": ms.ResourceVersion},
@@ -129,7 +131,7 @@ func (r *RoleScalingReconciler) scale(ctx context.Context, ms *workloadv1alpha1.
 		return err
 	}
 	if ptr.Deref(ms.Spec.Template.Roles[c.Index].Replicas, 1) != c.To {
-		// The webhook keeps the number if the adapter has changed in the meantime.
+		// Gangway's webhook keeps the old replica count if the adapter has changed in the meantime.
 		return apierrors.NewBadRequest("an admission webhook or policy reverted the change")
 	}
 	metrics.RecordWrite(write, workloadv1alpha1.ModelServingKind)
@@ -158,7 +160,8 @@ func setupRoleScaling(mgr ctrl.Manager, opts Options, capabilities *Capabilities
 		return err
 	}
 	capabilities.OnServed(RoleScalingAdapters, func(context.Context) error {
-		// A pass that reads an old status from the cache finds no difference. The update of the status starts the next one.
+		// Do not filter out status updates. A reconcile that reads a stale status from the cache may see nothing to
+		// update, so the status event must trigger another reconcile.
 		return c.Watch(source.Kind[client.Object](mgr.GetCache(), &gangwayv1alpha1.RoleScalingAdapter{}, enqueueScaled(), changedPredicate()))
 	})
 	return nil
@@ -169,7 +172,7 @@ func roleReplicasChanged(before, after *workloadv1alpha1.ModelServing) bool {
 		before.Status.ServingReplicas != after.Status.ServingReplicas || !slices.Equal(before.Status.Roles, after.Status.Roles)
 }
 
-// enqueueScaled enqueues the ModelServing of an adapter.
+// enqueueScaled returns a handler that enqueues the ModelServing that a RoleScalingAdapter scales.
 func enqueueScaled() handler.EventHandler {
 	return onEvent(func(_ context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		if adapter, ok := obj.(*gangwayv1alpha1.RoleScalingAdapter); ok {

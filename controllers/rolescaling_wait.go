@@ -14,20 +14,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
-// awaitsAdapter reports whether ms has a new spec with a number of role replicas that an adapter is about to replace.
-// That happens where the API server does not call the webhook that keeps the number. Acting on such a spec would
-// delete Pods that are wanted again a moment later.
+// awaitsAdapter reports whether ms has a new spec with a role replica count that a RoleScalingAdapter is about to
+// overwrite. That happens if the API server does not call the webhook that preserves the adapter's count. Acting on
+// such a spec would delete Pods that are needed again a moment later.
 func (r *ModelServingReconciler) awaitsAdapter(ctx context.Context, ms *workloadv1alpha1.ModelServing) bool {
 	if ms.Generation == ms.Status.ObservedGeneration {
 		return false
 	}
-	// Specs change rarely, and the cache of adapters may still be empty after a start.
+	// Read the adapters from the API server, because their cache may still be empty after startup. Specs change rarely,
+	// so this is cheap.
 	all, err := scalingadapters.Of(ctx, r.writer.Live, client.ObjectKeyFromObject(ms))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Roles are scaled without regard to RoleScalingAdapters")
 	}
 	return slices.ContainsFunc(rolescaling.Compute(ms, all), func(d rolescaling.Decision) bool {
-		// The change succeeds, or the condition becomes False.
+		// The wait is bounded, because either the change succeeds or the adapter's Ready condition becomes False.
 		return d.Change != nil && meta.IsStatusConditionTrue(d.Adapter.Status.Conditions, gangwayv1alpha1.ConditionReady)
 	})
 }

@@ -34,7 +34,7 @@ import (
 // +kubebuilder:rbac:groups="",resources=services,verbs=get;list;watch;create;update;delete
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=get;list;watch
 
-// routes gathers and watches the objects that the routes of both kinds depend on.
+// routes gathers and watches the objects that the HTTPRoutes of ModelServings and VLLMServices depend on.
 type routes struct {
 	*gather.Routes
 	mgr   ctrl.Manager
@@ -42,7 +42,8 @@ type routes struct {
 	caps  *Capabilities
 }
 
-// newRoutes registers the indexes. Call it once, before the controllers are set up.
+// newRoutes registers the cache indexes for routing, and returns a routes. Call it once, before the controllers are set
+// up.
 func newRoutes(ctx context.Context, mgr ctrl.Manager, opts Options, caps *Capabilities) (*routes, error) {
 	if err := gather.IndexRoutes(ctx, mgr.GetFieldIndexer()); err != nil {
 		return nil, err
@@ -65,7 +66,7 @@ func newRoutes(ctx context.Context, mgr ctrl.Manager, opts Options, caps *Capabi
 	}, nil
 }
 
-// routed is one of the two kinds that have a gatewayRef.
+// routedKind describes one of the two kinds that have a gatewayRef: ModelServing or VLLMService.
 type routed struct {
 	object client.Object
 	list   func() client.ObjectList
@@ -80,20 +81,21 @@ var (
 	}
 )
 
-// watch adds watches to b, the controller of kind, for the labels of Namespaces and for other objects
-// that claim the same hosts. Every cluster serves these APIs.
+// watch adds watches to b, which builds the controller for kind. They cover Namespace labels, other models that claim
+// the same hostnames, and the installation or removal of the Gateway API. Unlike the watches in watchLater, they work
+// in every cluster.
 func (r *routes) watch(b *builder.Builder, kind routed) *builder.Builder {
 	b = b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(r.forNamespace(kind)),
 		builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.caps.Changes(r.enqueueRouted(kind), Gateways, HTTPRoutes))
 	for _, claimant := range []routed{routedModelServings, routedVLLMServices} {
-		b = b.Watches(claimant.object, r.enqueueClaimants(kind)) // The status has what a claim holds.
+		b = b.Watches(claimant.object, r.enqueueClaimants(kind)) // Status updates matter too, because the status records part of a model's hostname claim.
 	}
 	return b
 }
 
-// watchLater adds watches to c, the controller of kind, for Gateways, GatewayClasses and HTTPRoutes, as
-// soon as the cluster serves them.
+// watchLater arranges for c, the controller for kind, to watch Gateways, GatewayClasses and HTTPRoutes as soon as the
+// cluster serves them.
 func (r *routes) watchLater(c controller.Controller, kind routed) {
 	r.caps.OnServed(Gateways, func(context.Context) error {
 		if err := c.Watch(source.Kind[client.Object](r.cache, &gatewayv1.Gateway{},
@@ -119,7 +121,7 @@ func (r *routes) watchLater(c controller.Controller, kind routed) {
 func (r *routes) find(ctx context.Context, kind routed, keep func(client.Object) bool, opts ...client.ListOption) []client.Object {
 	list := kind.list()
 	if err := r.cache.List(ctx, list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
-		// A list from the cache fails only for an index that is not registered.
+		// Listing from the cache fails only if an index is not registered.
 		ctrl.LoggerFrom(ctx).Error(err, "list the objects whose route depends on a changed object")
 		return nil
 	}
@@ -176,8 +178,9 @@ func (r *routes) forGatewayClass(kind routed) handler.MapFunc {
 	}
 }
 
-// forNamespace returns the objects in a Namespace, and objects elsewhere that claim the same host: the
-// labels of the Namespace decide whether a claim from it counts.
+// forNamespace returns a function that maps a Namespace to its models that have a gatewayRef, and to the models
+// elsewhere that claim the same hostnames. The Namespace's labels determine whether hostname claims from it count. Only
+// models of the given kind are returned.
 func (r *routes) forNamespace(kind routed) handler.MapFunc {
 	return func(ctx context.Context, obj client.Object) []reconcile.Request {
 		if !r.Watched(obj.GetName()) {
@@ -193,7 +196,8 @@ func (r *routes) forNamespace(kind routed) handler.MapFunc {
 	}
 }
 
-// claimants returns the objects of kind whose hosts overlap with that of obj, including obj.
+// claimants returns requests for the models of the given kind whose hostnames overlap with obj's hostname on the same
+// listener. That includes obj itself, if it is of that kind.
 func (r *routes) claimants(ctx context.Context, kind routed, obj client.Object) []reconcile.Request {
 	ref := gather.Ref(obj)
 	if ref == nil {
@@ -201,19 +205,20 @@ func (r *routes) claimants(ctx context.Context, kind routed, obj client.Object) 
 	}
 	found, err := hostindex.List(ctx, r.cache, gather.IndexClaim, ref.ClaimKey())
 	if err != nil {
-		// A list from the cache fails only for an index that is not registered.
+		// Listing from the cache fails only if an index is not registered.
 		ctrl.LoggerFrom(ctx).Error(err, "list the objects on the host of a changed object")
 	}
 	return requests(slices.DeleteFunc(found, func(o client.Object) bool { return reflect.TypeOf(o) != reflect.TypeOf(kind.object) }))
 }
 
-// enqueueClaimants enqueues the objects of kind when another object starts or stops to claim their host.
+// enqueueClaimants returns a handler that enqueues the models of the given kind when another model adds, changes or
+// drops a claim to their hostname.
 func (r *routes) enqueueClaimants(kind routed) handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	enqueue := func(ctx context.Context, q queue, obj client.Object) {
 		self := types.NamespacedName{}
 		if reflect.TypeOf(obj) == reflect.TypeOf(kind.object) {
-			self = client.ObjectKeyFromObject(obj) // has its own watch
+			self = client.ObjectKeyFromObject(obj) // obj is enqueued by its own watch.
 		}
 		for _, req := range r.claimants(ctx, kind, obj) {
 			if req.NamespacedName != self {
@@ -225,7 +230,7 @@ func (r *routes) enqueueClaimants(kind routed) handler.EventHandler {
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { enqueue(ctx, q, e.Object) },
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { enqueue(ctx, q, e.Object) },
 		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-			// Scaling one model must not plan all others on its host.
+			// Ignore other updates, so that scaling one model does not reconcile all the other models on its hostname.
 			if !reflect.DeepEqual(claimOf(e.ObjectOld), claimOf(e.ObjectNew)) {
 				enqueue(ctx, q, e.ObjectOld)
 				enqueue(ctx, q, e.ObjectNew)
@@ -234,7 +239,8 @@ func (r *routes) enqueueClaimants(kind routed) handler.EventHandler {
 	}
 }
 
-// claimOf returns nil for an object that claims no host.
+// claimOf returns a model's claim to a hostname on a Gateway, or nil if the model has no gatewayRef or is being
+// deleted.
 func claimOf(obj client.Object) *route.Claim {
 	if in, _ := route.For(obj); in.Ref != nil && obj.GetDeletionTimestamp() == nil {
 		return new(in.Claim())
@@ -242,7 +248,7 @@ func claimOf(obj client.Object) *route.Claim {
 	return nil
 }
 
-// enqueueRouted enqueues all objects of kind that have a gatewayRef.
+// enqueueRouted returns a handler that enqueues all models of the given kind that have a gatewayRef.
 func (r *routes) enqueueRouted(kind routed) handler.EventHandler {
 	return handler.Funcs{
 		GenericFunc: func(ctx context.Context, _ event.GenericEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {

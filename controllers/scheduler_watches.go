@@ -21,7 +21,8 @@ import (
 // +kubebuilder:rbac:groups=scheduling.volcano.sh,resources=queues,verbs=get;list;watch
 // +kubebuilder:rbac:groups="",resources=configmaps,resourceNames=volcano-scheduler-configmap,verbs=get;list;watch
 
-// schedulerObjects are the queues, the configuration and the reservations of the gang scheduler.
+// schedulerObjects caches Volcano's queues, its scheduler configuration, and the resources that it has reserved for
+// waiting gangs.
 type schedulerObjects struct {
 	queues, config *optionalCache
 	reservations   reservations
@@ -51,7 +52,8 @@ func (s *schedulerObjects) get(ctx context.Context, key client.ObjectKey, into g
 	return s.queues.get(ctx, key, into)
 }
 
-// changes returns a source that runs the informers, and enqueues the ModelServings that a change may concern.
+// changes returns a source that runs the informers for Volcano's objects, and enqueues the ModelServings that a change
+// may affect.
 func (s *schedulerObjects) changes(r *ModelServingReconciler) source.Func {
 	return func(ctx context.Context, q workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		enqueue := func(all bool) {
@@ -62,7 +64,8 @@ func (s *schedulerObjects) changes(r *ModelServingReconciler) source.Func {
 			for i := range list.Items {
 				request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])}
 				if all {
-					// Volcano's webhook may learn later that a queue is open, and refuse one more PodGroup.
+					// Reset the backoff, because Volcano's webhook may be slower to learn that a queue is open, and may
+					// reject one more PodGroup.
 					r.failures.Forget(request)
 				}
 				if all || !meta.IsStatusConditionTrue(list.Items[i].Status.Conditions, workloadv1alpha1.ConditionReady) {

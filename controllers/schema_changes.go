@@ -18,22 +18,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 )
 
-// writtenKinds are the kinds of other projects' CRDs that Gangway writes.
+// writtenKinds maps each third-party CRD whose objects Gangway writes to its kind.
 var writtenKinds = map[Capability]string{PodGroups: "PodGroup", HTTPRoutes: "HTTPRoute", ServiceMonitors: "ServiceMonitor"}
 
-// schemaChange has the generation, so that the queue gives each of two quick changes its whole delay.
+// schemaChange is a work queue item for an update of a CRD. It includes the generation, so that two changes in quick
+// succession are not merged, and each gets its full delay.
 type schemaChange struct {
 	of         Capability
 	generation int64
 }
 
-// setupSchemaChanges has objects written once more after an upgrade of their CRD. A field that the old CRD has dropped looks
-// like one that an admission policy removes, so it would otherwise never be sent again.
+// setupSchemaChanges registers a controller that makes Gangway write its objects again after their CRD is upgraded. A
+// field that the old CRD pruned looks like a field that an admission policy removes, so it would otherwise never be
+// sent again.
 func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *foreignmutations.Tracker) error {
 	enqueue := func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[schemaChange]) {
 		change := schemaChange{Capability(e.ObjectNew.GetName()), e.ObjectNew.GetGeneration()}
 		if writtenKinds[change.of] != "" && change.generation != e.ObjectOld.GetGeneration() {
-			q.AddAfter(change, crdwatch.SchemaDelay) // Until then, API servers still drop the new fields.
+			q.AddAfter(change, crdwatch.SchemaDelay) // API servers keep pruning the new fields during this delay.
 		}
 	}
 	writeAgain := func(_ context.Context, change schemaChange) (ctrl.Result, error) {

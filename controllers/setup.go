@@ -1,5 +1,6 @@
-// Package controllers holds the reconcilers. Each one reads the current state with gather, computes the
-// writes with plan and does them with apply. It decides nothing itself.
+// Package controllers contains the manager's reconcilers. Each reconciler reads the current state with package gather,
+// computes the necessary writes with package plan, and performs them with package apply. The reconcilers do not make
+// decisions themselves.
 package controllers
 
 import (
@@ -19,22 +20,23 @@ import (
 
 // Options configure the reconcilers. The zero value is suitable for production.
 type Options struct {
-	// Clock is the clock of the planners. Default: the real clock.
+	// Clock provides the current time to the planners. Default: the real clock.
 	Clock clock.PassiveClock
 	// MaxConcurrentReconciles is the number of objects of a kind that are reconciled in parallel. Default 4.
 	MaxConcurrentReconciles int
-	// ParallelWrites is the number of parallel writes for one object. Default 32.
+	// ParallelWrites is the maximum number of parallel writes while reconciling one model. Default: 32.
 	ParallelWrites int
-	// MaxBackoff is the longest wait before a failed pass is retried. Default 1 min.
+	// MaxBackoff is the longest delay before a failed reconcile is retried. Default: 1 minute.
 	MaxBackoff time.Duration
-	// Namespaces are the namespaces of the manager's cache; none means all.
+	// Namespaces are the namespaces that the manager's cache watches. An empty list means all namespaces.
 	Namespaces []string
 	// SkipNameValidation allows several managers in one process, for tests.
 	SkipNameValidation bool
-	// InjectPods leaves the scheduler and the gang annotations of Pods to the Pod webhook. By default, Pods are
-	// created complete, because the manager may not serve the webhooks.
+	// InjectPods leaves it to the Pod webhook to set the scheduler name and the gang annotations on Pods. By default,
+	// the controller sets them itself, because the manager may not be serving the webhooks.
 	InjectPods bool
-	// MemoryLimit is the memory of the manager in bytes. A ModelServing that needs more gets no Pods. 0: no limit.
+	// MemoryLimit is the manager's memory limit in bytes, or 0 for no limit. The manager does not create Pods for a
+	// ModelServing that would exceed it.
 	MemoryLimit int64
 	// RevisionHashes writes hashes instead of names to status.currentRevision and status.updateRevision.
 	RevisionHashes bool
@@ -45,7 +47,7 @@ type Options struct {
 
 const (
 	defaultConcurrency = 4
-	// firstBackoff is the wait after the first failure; each further one doubles it.
+	// firstBackoff is the retry delay after the first failure. It doubles with each further failure.
 	firstBackoff      = 200 * time.Millisecond
 	defaultMaxBackoff = time.Minute
 	// recorderName is the reportingController of Gangway's Events.
@@ -65,12 +67,12 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// backoff returns the rate limiter for failed passes.
+// backoff returns the rate limiter for retrying failed reconciles.
 func (o Options) backoff() workqueue.TypedRateLimiter[reconcile.Request] {
 	return workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstBackoff, o.MaxBackoff)
 }
 
-// controller returns the options of every controller.
+// controller returns the controller options that the reconcilers share.
 func (o Options) controller() controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: o.MaxConcurrentReconciles,
@@ -79,7 +81,7 @@ func (o Options) controller() controller.Options {
 	}
 }
 
-// SetupWithManager registers all reconcilers. The manager's cache must have the CacheOptions.
+// SetupWithManager registers all reconcilers. The manager's cache must be configured with CacheOptions.
 func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	opts = opts.withDefaults()
 	capabilities := NewCapabilities(mgr.GetAPIReader(), mgr.GetCache())

@@ -8,9 +8,9 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 )
 
-// isTerminating reports whether obj or its Namespace is being deleted. The garbage collector or the
-// namespace controller then deletes the dependents: a deleted Pod is no failure, and a new one could
-// not be created.
+// isTerminating reports whether obj or its Namespace is being deleted. In that case, the garbage collector or the
+// namespace controller deletes obj's dependents, so a deleted Pod is not a failure, and a replacement could not be
+// created.
 func isTerminating(ctx context.Context, cache client.Reader, obj client.Object) (bool, error) {
 	if obj.GetDeletionTimestamp() != nil {
 		return true, nil

@@ -41,8 +41,8 @@ import (
 // vllmServiceController is the name of the controller in logs and metrics.
 const vllmServiceController = "vllmservice"
 
-// VLLMServiceReconciler reconciles VLLMServices. Between passes it keeps only the back-off of failed
-// passes, and what admission has changed.
+// VLLMServiceReconciler reconciles VLLMServices. The only state that it keeps between reconciles is the backoff after
+// failures and the mutations made by admission.
 type VLLMServiceReconciler struct {
 	client   client.Client
 	gather   *gather.VLLMServices
@@ -55,9 +55,9 @@ type VLLMServiceReconciler struct {
 	capabilities *Capabilities
 }
 
-// Reconcile does one pass: gather, plan, apply, update the status and emit Events. Failed writes are
-// reported in the status and retried with a back-off. Reconcile returns an error only when it cannot
-// compute or write the status.
+// Reconcile gathers a VLLMService's state, computes a plan, applies it, updates the status and emits Events. Failed
+// writes are reported in the status and retried with backoff. Reconcile returns an error only when it cannot compute or
+// write the status.
 func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	v := &aiinfrav1alpha1.VLLMService{}
 	if err := r.client.Get(ctx, req.NamespacedName, v); err != nil {
@@ -72,7 +72,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 		return ctrl.Result{}, err
 	}
 	if terminating {
-		deleteVLLMMetrics(req.NamespacedName) // A finalizer can keep it for long, and it is not meant to serve.
+		deleteVLLMMetrics(req.NamespacedName) // A finalizer can keep the object for a long time, during which it is not expected to serve.
 		return ctrl.Result{}, nil
 	}
 	start := time.Now()
@@ -129,7 +129,7 @@ func (r *VLLMServiceReconciler) emit(ctx context.Context, v *aiinfrav1alpha1.VLL
 	}
 }
 
-// setupVLLMService registers the controller of VLLMServices.
+// setupVLLMService registers the VLLMService controller and its watches.
 func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *foreignmutations.Tracker, gangScheduler *schedulerObjects) error {
 	pods, err := vllmPods(mgr, opts.Namespaces)
 	if err != nil {
@@ -154,7 +154,8 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 	}
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named(vllmServiceController).
-		// A pass that reads an old status from the cache finds no difference. The update of the status starts the next one.
+		// Do not filter out status updates. A reconcile that reads a stale status from the cache may see nothing to
+		// update, so the status event must trigger another reconcile.
 		For(&aiinfrav1alpha1.VLLMService{}, builder.WithPredicates(changedPredicate())).
 		Owns(&appsv1.Deployment{}).
 		Owns(&corev1.Service{}).
@@ -181,7 +182,7 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 	return nil
 }
 
-// forPVC returns the models of a kind that use a PersistentVolumeClaim.
+// forPVC returns a function that maps a PersistentVolumeClaim to the models of the given kind that use it.
 func forPVC(routes *routes, kind routed) handler.MapFunc {
 	return func(ctx context.Context, pvc client.Object) []reconcile.Request {
 		return requests(routes.find(ctx, kind, nil,
@@ -194,7 +195,8 @@ func isMonitored(obj client.Object) bool {
 	return ok && v.Spec.Monitoring != nil && v.Spec.Monitoring.Enabled
 }
 
-// enqueueVLLMServices enqueues all VLLMServices that use an optional API.
+// enqueueVLLMServices returns a handler that enqueues all VLLMServices that depend on an optional API, as reported by
+// usesAPI.
 func enqueueVLLMServices(routes *routes, usesAPI func(client.Object) bool) handler.EventHandler {
 	return handler.Funcs{
 		GenericFunc: func(ctx context.Context, _ event.GenericEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {

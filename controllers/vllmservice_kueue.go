@@ -21,7 +21,7 @@ import (
 
 // +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues,verbs=get
 
-// addKueue completes a snapshot. It reads nothing unless Options.Kueue is set.
+// addKueue adds the state of Kueue's objects to a VLLMService's snapshot. It does nothing unless Options.Kueue is set.
 func (r *VLLMServiceReconciler) addKueue(ctx context.Context, s *vllm.Snapshot) error {
 	if !r.capabilities.usesKueue {
 		return nil
@@ -50,7 +50,8 @@ func forWorkload(pods client.Reader) handler.MapFunc {
 		if owner == nil || owner.Kind != kindPod {
 			return nil
 		}
-		// The cache has only the Pods of VLLMServices. If it does not have this one yet, the Pod's own event follows.
+		// The cache holds only the Pods of VLLMServices. If such a Pod is not cached yet, its own event will trigger
+		// the reconcile.
 		if err := pods.Get(ctx, client.ObjectKey{Namespace: workload.GetNamespace(), Name: owner.Name}, pod, client.UnsafeDisableDeepCopy); err != nil {
 			return nil
 		}

@@ -32,11 +32,11 @@ func init() {
 	crmetrics.Registry.MustRegister(vllmReplicasDesired, vllmReplicasReady, vllmRevisionFails)
 }
 
-// reportVLLMMetrics sets the series of a VLLMService from its status.
+// reportVLLMMetrics updates a VLLMService's metrics from its spec and status.
 func reportVLLMMetrics(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceStatus) {
 	desired := ptr.Deref(v.Spec.Replicas, 1)
 	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionAsleep) {
-		desired = 0 // Alerts must not take it for an outage.
+		desired = 0 // Alerts must not mistake a model that is scaled to zero for an outage.
 	}
 	vllmReplicasDesired.WithLabelValues(v.Namespace, v.Name).Set(float64(desired))
 	vllmReplicasReady.WithLabelValues(v.Namespace, v.Name).Set(float64(status.ReadyReplicas))
@@ -49,7 +49,7 @@ func reportVLLMMetrics(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.V
 	vllmRevisionFails.WithLabelValues(v.Namespace, v.Name).Set(fails)
 }
 
-// deleteVLLMMetrics deletes the series of a VLLMService.
+// deleteVLLMMetrics deletes a VLLMService's metric series.
 func deleteVLLMMetrics(name types.NamespacedName) {
 	vllmReplicasDesired.DeleteLabelValues(name.Namespace, name.Name)
 	vllmRevisionFails.DeleteLabelValues(name.Namespace, name.Name)

@@ -20,15 +20,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// vllmPods returns a cache of the Pods of VLLMServices. The manager's cache holds
-// the Pods of ModelServings, and a cache has one label selector for each kind.
+// vllmPods returns a separate cache for the Pods of VLLMServices. The manager's main cache holds the Pods of
+// ModelServings, and a cache can have only one label selector per kind.
 func vllmPods(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	return addCache(mgr, namespaces, cache.Options{ByObject: map[client.Object]cache.ByObject{
 		&corev1.Pod{}: {Label: gather.HasLabel(names.LabelVLLMService), Transform: keepSpecAndStatus},
 	}})
 }
 
-// keepSpecAndStatus drops most of the metadata of a Pod. Only the spec shows the names, the port and the weights of an old Pod.
+// keepSpecAndStatus is a cache transform that drops most of a Pod's metadata. It keeps the spec, which is the only
+// source for the model names, port and weights of an old Pod.
 func keepSpecAndStatus(obj any) (any, error) {
 	pod, ok := obj.(*corev1.Pod)
 	if !ok {
@@ -45,19 +46,19 @@ func keepSpecAndStatus(obj any) (any, error) {
 			kept.Labels[key] = value
 		}
 	}
-	if at, isSet := pod.Annotations[podmeta.AnnotationRestartedAt]; isSet { // A restart lets the Deployment change its queue.
+	if at, isSet := pod.Annotations[podmeta.AnnotationRestartedAt]; isSet { // The planner must see restarts, during which the Deployment may change its Kueue queue.
 		kept.Annotations = map[string]string{podmeta.AnnotationRestartedAt: at}
 	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	kept.DeletionGracePeriodSeconds = pod.DeletionGracePeriodSeconds
 	deletioncost.Copy(kept, pod)
-	if pod.Spec.NodeName == "" { // Its gang says why it waits.
+	if pod.Spec.NodeName == "" { // The annotations name the Pod's gang, which explains why the Pod is waiting.
 		kept.Annotations = pod.Annotations
 	}
 	return kept, nil
 }
 
-// namedByLabel maps an object to the model whose name it has in a label.
+// namedByLabel returns a function that maps an object to the model named in the given label.
 func namedByLabel(label string) handler.MapFunc {
 	return func(_ context.Context, obj client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: obj.GetNamespace(), Name: obj.GetLabels()[label]}}}

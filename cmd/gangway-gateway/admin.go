@@ -13,7 +13,8 @@ import (
 
 const adminPort = "18081"
 
-// adminOptions never lets the default port prevent a start: files for earlier releases can use it for something else.
+// adminOptions returns the admin API server's options. A conflict on the default port never prevents startup, because
+// configuration files written for earlier releases may use that port for something else.
 func adminOptions(o options, gate *startGate, certificates *identity.Identity) adminserver.Options {
 	a, host := adminserver.Options{Admin: o.Admin, Ready: gate, GetCertificate: certificates.GetCertificate}, ""
 	if o.insecure {

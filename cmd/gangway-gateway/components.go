@@ -27,7 +27,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
-// addComponents adds everything that the manager runs.
+// addComponents adds the control plane's servers and controllers to the manager, and tells gate which of them readiness
+// depends on.
 func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *identity.Identity, monitor *cachefreshness.Monitor) error {
 	controllerName := gatewayv1.GatewayController(o.ControllerName)
 	pod := os.Getenv("POD_NAME")

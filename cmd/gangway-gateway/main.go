@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
-// name is that of the program and of its Service.
+// name is the name of the program and of its Service.
 const name = "gangway-gateway"
 
 const long = `The control plane of Gangway's own Gateways.
@@ -32,7 +32,7 @@ func main() {
 	os.Exit(command.Execute(ctx, newCommand(run), os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// options contains the values of the flags, and the configuration.
+// options contains the values of the flags and of the configuration file.
 type options struct {
 	configFile    string
 	kubeconfig    string
@@ -45,7 +45,7 @@ type options struct {
 	config.Config
 }
 
-// newCommand returns the command. It calls run with valid options.
+// newCommand returns the gangway-gateway command. It calls run with valid options.
 func newCommand(run func(context.Context, options) error) *cobra.Command {
 	o := options{logging: command.DefaultLogging()}
 	return command.New(command.Program{
@@ -87,7 +87,8 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	return sets
 }
 
-// complete reads the configuration and returns all errors.
+// complete fills in defaults, reads the configuration file and validates the options. If the file is valid, it returns
+// all errors in the options together.
 func (o *options) complete() error {
 	errs := append(o.logging.Validate(), o.httpProxy.Validate()...)
 	if o.namespace == "" {
@@ -115,10 +116,11 @@ func (o *options) complete() error {
 	return errs.ToAggregate()
 }
 
-// host is the name of the Service.
+// host returns the DNS name of the control plane's Service.
 func (o *options) host() string { return name + "." + o.namespace + ".svc" }
 
-// useLoopback makes a server available only on this machine.
+// useLoopback restricts a listen address to this machine. It fills in 127.0.0.1 if the address has no host, and returns
+// an error if the host is not a loopback address.
 func useLoopback(path string, address *string) field.ErrorList {
 	host, port, err := net.SplitHostPort(*address)
 	if host == "" && err == nil {

@@ -73,7 +73,8 @@ func run(ctx context.Context, o options) error {
 	return nil
 }
 
-// waitForAPIServer waits until the API server responds. After a restart of all nodes, it may start after this program.
+// waitForAPIServer waits until the API server responds. After all nodes restart, the API server may come up later than
+// this program.
 func waitForAPIServer(ctx context.Context, cfg *rest.Config, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -107,7 +108,7 @@ func newManager(cfg *rest.Config, o options, gate *startGate) (ctrl.Manager, err
 		Cache:          source.CacheOptions(),
 		Client: client.Options{
 			FieldOwner: name,
-			// A cache would have all Secrets of the cluster.
+			// Read Secrets from the API server, because a cache would hold every Secret in the cluster.
 			Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}}},
 		},
 		Metrics:                       metricsOptions(o, certificates),

@@ -14,9 +14,11 @@ import (
 
 // startGate reports whether the control plane is ready.
 type startGate struct {
-	// components return what they still wait for, or nothing.
+	// components has one function per component, which returns what the component is still waiting for, or "" if it is
+	// ready.
 	components []func() string
-	// stale returns why the replica no longer follows the API server, or nil. Unlike a component, it never fails the start.
+	// stale returns an error while the replica's caches are out of sync with the API server. That makes the replica
+	// unready, but unlike a missing component, it never causes startup to fail.
 	stale    func() error
 	stopping atomic.Bool
 }
@@ -50,7 +52,7 @@ func (g *startGate) ready() error {
 	return g.stale()
 }
 
-// healthServer returns the server of the probes. The manager starts it first and stops it last.
+// healthServer returns the server for the liveness and readiness probes. The manager starts it first and stops it last.
 func healthServer(address string, ready http.Handler) *manager.Server {
 	mux := http.NewServeMux()
 	mux.Handle("/readyz", ready)
@@ -77,7 +79,7 @@ func runManager(ctx context.Context, mgr manager.Manager, gate *startGate, start
 			}
 		}
 	}
-	// Data planes that look for another replica must not come back to this one.
+	// Fail readiness first, so that proxy Pods looking for another replica do not reconnect to this one.
 	gate.stopping.Store(true)
 	stop()
 	select {

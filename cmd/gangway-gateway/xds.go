@@ -14,10 +14,12 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 )
 
-// handOverInterval is how long a data plane keeps its connection to a stale replica.
+// handOverInterval is how often the xDS server checks whether the replica's caches are stale, and therefore about how
+// long a proxy Pod stays connected to a stale replica.
 const handOverInterval = time.Second
 
-// xdsServer is the Runnable that serves data planes. Those that connect before the first snapshot wait for it.
+// xdsServer is the Runnable that serves xDS to the proxy Pods. Pods that connect before the first snapshot is ready
+// wait for it.
 type xdsServer struct {
 	*discovery.Server
 	address   string
@@ -25,7 +27,7 @@ type xdsServer struct {
 	listening atomic.Bool
 }
 
-// NeedLeaderElection returns false: all replicas serve data planes.
+// NeedLeaderElection returns false, because every replica serves proxy Pods.
 func (s *xdsServer) NeedLeaderElection() bool { return false }
 
 func (s *xdsServer) missing() string {
@@ -35,11 +37,11 @@ func (s *xdsServer) missing() string {
 	return "xDS server"
 }
 
-// Start serves until the context ends.
+// Start serves xDS until ctx is cancelled.
 //
-// A stale replica ends the streams of its data planes, but they would open the next ones on the same connection. Only a
-// new connection lets the Service choose another replica, and gRPC asks clients for one only when a server stops. So
-// a stale replica keeps replacing its gRPC server.
+// A replica with stale caches ends the proxy Pods' streams, but the Pods would open new streams on the same connection.
+// Only a new connection lets the Service choose another replica, and gRPC asks clients to reconnect only when a server
+// stops. A stale replica therefore keeps replacing its gRPC server.
 func (s *xdsServer) Start(ctx context.Context) error {
 	var stopping sync.WaitGroup
 	defer stopping.Wait()
@@ -60,8 +62,8 @@ func (s *xdsServer) Start(ctx context.Context) error {
 	return nil
 }
 
-// serveUntilStale accepts connections until ctx ends, or until the replica is stale at the end of a handOverInterval.
-// It closes the listener.
+// serveUntilStale accepts connections until ctx is cancelled or the replica's caches are stale, which it checks every
+// handOverInterval. It closes the listener.
 func (s *xdsServer) serveUntilStale(ctx context.Context, server *grpc.Server, listener net.Listener) error {
 	defer listener.Close()
 	failed := make(chan error, 1)

@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
 
-// ready returns the reason why the data plane should get no requests, or nil.
+// ready returns nil if this proxy Pod can receive requests, and otherwise the reason why it cannot.
 func ready(ctx context.Context, client *ads.Client, hasPrompts bool) error {
 	switch {
 	case ctx.Err() != nil:
@@ -29,7 +29,8 @@ func ready(ctx context.Context, client *ads.Client, hasPrompts bool) error {
 	return nil
 }
 
-// startAdmin serves the probes, the metrics, the backlogs of servers, and usage.
+// startAdmin starts the proxy's admin server, which serves the health probes, metrics, usage reports and the load of
+// the model servers.
 func startAdmin(ctx context.Context, address string, registry *prometheus.Registry, backlogs, usage http.HandlerFunc, ready func() error) (*http.Server, error) {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {
@@ -50,6 +51,6 @@ func startAdmin(ctx context.Context, address string, registry *prometheus.Regist
 	mux.Handle("GET "+adminapi.RanksPath, backlogs)
 	mux.Handle("GET "+adminapi.LoadPath, backlogs)
 	server := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
-	go func() { _ = server.Serve(listener) }() // It ends with the process.
+	go func() { _ = server.Serve(listener) }() // The server runs until the process exits.
 	return server, nil
 }

@@ -38,7 +38,7 @@ func (a *auditFlags) addFlags(sets *cliflag.NamedFlagSets) {
 		"The `clients` whose requests are not recorded, as NAMESPACE/NAME or NAMESPACE/* with the namespace of their TokenPolicy. Default: none.")
 }
 
-// parse returns the settings, or nil if the audit log is disabled, and all errors in the flags.
+// parse returns the audit log settings and all errors in the flags. The settings are nil if the audit log is disabled.
 func (a *auditFlags) parse() (*auditlog.Settings, field.ErrorList) {
 	var errs field.ErrorList
 	check := func(flag, value string, err error) {
@@ -75,7 +75,8 @@ func (a *auditFlags) parse() (*auditlog.Settings, field.ErrorList) {
 	return nil, errs
 }
 
-// resourceOf returns the attributes that name this Pod in its audit records, as they do in its traces.
+// resourceOf returns the OpenTelemetry resource attributes that identify this Pod in audit records. They are the same
+// as in its traces.
 func resourceOf(node string) map[string]string {
 	attributes := map[string]string{}
 	for _, a := range describe(node).Attributes() {

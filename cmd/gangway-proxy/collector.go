@@ -7,29 +7,31 @@ import (
 )
 
 const (
-	// minGCPercent is below Go's default because a large heap is mostly buffers of open streams, which cost the collector little.
+	// minGCPercent is the lowest GOGC value that the proxy sets. It is below Go's default because a large heap consists
+	// mostly of buffers for open streams, which are cheap for the garbage collector.
 	minGCPercent = 50
-	// minGarbage is how much a small heap may grow between two collections. By minGCPercent alone, a data plane with few open
-	// requests would collect after every hundred of them, and spend a sixth of its CPU time on that.
+	// minGarbage is how many bytes a small heap may grow between two garbage collections. With only minGCPercent, a
+	// proxy Pod with few open requests would collect after every hundred requests, and spend a sixth of its CPU time
+	// doing so.
 	minGarbage = 8 << 20
 	// minHeap is the size that Go's collector assumes for any smaller heap.
 	minHeap = 4 << 20
 )
 
-// gcPercent returns the GOGC for a heap with so many live bytes.
+// gcPercent returns the GOGC value for a heap with the given number of live bytes.
 func gcPercent(live uint64) int {
 	return max(minGCPercent, int(100*minGarbage/max(live, minHeap)))
 }
 
-// paceCollector sets GOGC now, and again after each collection. The memory limit still has precedence. current is the value
-// that it has set last.
+// paceCollector adjusts GOGC to the size of the live heap, now and after each garbage collection. Go's memory limit
+// still takes precedence. current is the value that paceCollector set last time.
 func paceCollector(current int) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	percent := gcPercent(live[0].Value.Uint64())
-	if percent != current { // Setting it stops all goroutines for a moment.
+	if percent != current { // Setting GOGC briefly stops all goroutines.
 		debug.SetGCPercent(percent)
 	}
-	// Nothing refers to this pointer, so the next collection frees it.
+	// Nothing refers to this pointer, so the next collection frees it and calls paceCollector again.
 	runtime.AddCleanup(new(*byte), paceCollector, percent)
 }

@@ -1,4 +1,4 @@
-// Command gangway-proxy is the data plane of Gangway's own Gateways. It has no client of the Kubernetes API.
+// Command gangway-proxy is the data plane of Gangway's own Gateways. It does not access the Kubernetes API.
 package main
 
 import (

@@ -37,7 +37,7 @@ func runProxy(ctx context.Context, o options) error {
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 
-	options, _ := o.traffic.parse() // They were validated.
+	options, _ := o.traffic.parse() // The flags were already validated.
 	options.Listen, options.ListenUDP, options.DrainTimeout = o.listen, o.listenUDP, o.drainTimeout
 	options.Log, options.Registry = logger, registry
 	options.ControlPlane, options.Node = connection, o.node
@@ -78,7 +78,8 @@ func runProxy(ctx context.Context, o options) error {
 	logger.Info("Started", "version", command.BuildVersion().Module, "node", o.node, "controlPlane", o.controlPlane,
 		"maxConnections", options.MaxConnections, "bodyBufferBudget", quantity(options.BodyBufferBudget))
 
-	// The connection outlasts the drain: held requests need the servers of their model, and open ones keep it awake.
+	// Stay connected to the control plane until the drain is complete. Buffered requests still need to learn their
+	// model's endpoints, and open requests must keep the model from scaling to zero.
 	connected, disconnect := context.WithCancel(context.WithoutCancel(ctx))
 	go func() {
 		defer disconnect()
@@ -93,7 +94,8 @@ func runProxy(ctx context.Context, o options) error {
 	return nil
 }
 
-// listen opens a listener of the Gateway. Its address in the configuration is 0.0.0.0, which has no IPv6.
+// listen opens one of the Gateway's TCP listeners on --address, or by default on all addresses. It takes only the port
+// from address, because the configured IP is 0.0.0.0, which excludes IPv6.
 func (o *options) listen(address string) (net.Listener, error) {
 	a, err := netip.ParseAddrPort(address)
 	if err != nil {

@@ -14,26 +14,29 @@ import (
 )
 
 const (
-	// connectionMemory is what a connection with TLS and an open request needs, with room for the garbage collector.
+	// connectionMemory is the memory needed for a TLS connection with an open request, including headroom for the
+	// garbage collector.
 	connectionMemory = 96 << 10
-	// ownFiles are those for listeners, the control plane, probes and refusals.
+	// reservedFiles is the number of file descriptors set aside for listeners, the control plane connection, probes and
+	// rejected connections.
 	ownFiles = 256
 )
 
-// resources are the limits of the process.
+// resources holds the process's limits on memory, in bytes, and on open files.
 type resources struct{ memory, files int64 }
 
-// limitResources returns the limits of the process, and sets up the garbage collector for them.
+// limitResources returns the process's memory and file limits, and configures the garbage collector accordingly.
 func limitResources() resources {
 	if os.Getenv("GOGC") == "" {
 		paceCollector(0)
 	}
 	r := resources{memory: debug.SetMemoryLimit(-1), files: math.MaxInt32}
-	// An error means that there is no limit, or that it cannot be known.
+	// An error means that the container has no memory limit, or that the limit cannot be determined.
 	if limit, err := memlimit.FromCgroup(); err == nil && limit < uint64(r.memory) {
 		r.memory = int64(limit)
 		if os.Getenv("GOMEMLIMIT") == "" {
-			// The program's code and the buffers of its sockets count for the container too.
+			// Leave a quarter for the program's code and socket buffers, which also count towards the container's
+			// limit.
 			debug.SetMemoryLimit(r.memory / 4 * 3)
 		}
 	}
@@ -44,18 +47,20 @@ func limitResources() resources {
 	return r
 }
 
-// fit sets the limits that are not set, so that clients are refused before the resources are used up.
+// fit derives the unset buffer and connection limits in o from the process's resources, so that the proxy rejects
+// clients before it runs out of memory or file descriptors. It also caps the audit log buffer at half of the memory.
 func (r resources) fit(o *proxy.Options) {
 	o.BodyBufferBudget = cmp.Or(o.BodyBufferBudget, min(defaults.BodyBufferBudget, r.memory/4))
 	if s := o.AuditLog; s != nil {
 		s.BufferSize = cmp.Or(s.BufferSize, min(auditlog.DefaultBufferSize, r.memory/8))
-		// The control plane has already fitted the buffer to the Pod's resources, but a LimitRange can add a lower limit.
+		// The control plane has already sized the buffer for the Pod's resources, but a LimitRange can add a lower
+		// memory limit.
 		if most := r.memory / 2; s.BufferSize > most {
 			o.Log.Info("The audit log buffer is reduced to half of the memory limit", "size", quantity(most))
 			s.BufferSize = most
 		}
 	}
-	// Each request has a second connection, to its server.
+	// Each request needs a second connection, to the upstream server.
 	connections := min(int64(defaults.MaxConnections), r.memory/2/connectionMemory, (r.files-ownFiles)/2)
 	o.MaxConnections = cmp.Or(o.MaxConnections, int(max(connections, 1)))
 }

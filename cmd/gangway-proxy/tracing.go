@@ -23,10 +23,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
-// lastExport is how long a collector can delay the end of the process.
+// finalExportTimeout limits how long sending the last spans to the collector can delay the process's exit.
 const lastExport = 3 * time.Second
 
-// tracing contains the values of the flags for traces.
+// tracing contains the values of the tracing flags.
 type tracing struct{ endpoint, ratio string }
 
 func (t *tracing) addFlags(fs *pflag.FlagSet) {
@@ -46,7 +46,8 @@ func (t *tracing) validate() (errs field.ErrorList) {
 	return errs
 }
 
-// start installs the provider of tracers for valid flags. It does not connect to the collector. stop sends the last spans.
+// start installs the global OpenTelemetry tracer provider if tracing is enabled. The flags must be valid. It does not
+// connect to the collector yet. The returned stop function flushes the remaining spans.
 func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop func(), err error) {
 	if t.endpoint == "" {
 		return func() {}, nil
@@ -80,7 +81,8 @@ func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop
 	}, nil
 }
 
-// describe returns the origin of all spans of the data plane NAMESPACE/GATEWAY/POD.
+// otelResource returns the OpenTelemetry resource that identifies a proxy Pod as the origin of its spans. node has the
+// form NAMESPACE/GATEWAY/POD.
 func describe(node string) *resource.Resource {
 	parts := strings.Split(node, "/")
 	return resource.NewWithAttributes(semconv.SchemaURL,

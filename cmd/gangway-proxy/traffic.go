@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy"
 )
 
-// traffic contains the values of the flags for load balancers and limits.
+// traffic contains the values of the flags that configure request limits and the load balancers in front of the proxy.
 type traffic struct {
 	trustedHops   int
 	trustedRanges []string
@@ -69,7 +69,7 @@ func (t *traffic) addFlags(sets *cliflag.NamedFlagSets) {
 		"The `CIDRs` of private addresses that AIServices can use. Loopback and link-local addresses are always rejected. Default: none.")
 }
 
-// parse returns the options that the flags set, and all errors in them.
+// parse returns the proxy options that the flags set, and all errors in the flags.
 func (t *traffic) parse() (proxy.Options, field.ErrorList) {
 	var errs field.ErrorList
 	check := func(valid bool, flag string, value any, rule string) {

@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/admintoken"
 )
 
-// guardUsage lets only the control plane read usage, only that of this Gateway, and one report at a time, since each takes
-// memory and time from the requests of clients.
+// restrictUsage wraps the handler for usage reports, so that only the control plane can call it, and only for this
+// Pod's Gateway. It serves one report at a time, because each report takes memory and time away from client requests.
 func (o *options) guardUsage(next http.HandlerFunc) http.HandlerFunc {
 	turn := make(chan struct{}, 1)
 	return func(w http.ResponseWriter, r *http.Request) {
@@ -25,7 +25,7 @@ func (o *options) guardUsage(next http.HandlerFunc) http.HandlerFunc {
 		select {
 		case turn <- struct{}{}:
 			defer func() { <-turn }()
-			// A reader that stalls must not keep its turn.
+			// A stalled reader must not block other reports indefinitely.
 			_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Minute))
 			next(w, r)
 		case <-r.Context().Done():
@@ -39,18 +39,18 @@ func (o *options) mayReadUsage(r *http.Request) error {
 		return fmt.Errorf("this proxy Pod belongs to the Gateway %s, not to %.140q", gateway, asked)
 	}
 	if o.tlsDir == "" {
-		// Without TLS, a control plane is on the same machine.
+		// Without TLS, the control plane must be on the same machine.
 		if host, _, _ := net.SplitHostPort(r.RemoteAddr); !net.ParseIP(host).IsLoopback() {
 			return fmt.Errorf("without --tls-dir, only this machine may read usage, not %s", host)
 		}
 		return nil
 	}
-	bundle, err := os.ReadFile(filepath.Join(o.tlsDir, "ca.crt")) // The kubelet replaces it when the CA changes.
+	bundle, err := os.ReadFile(filepath.Join(o.tlsDir, "ca.crt")) // Read it each time, because the kubelet replaces it when the CA changes.
 	if err != nil {
 		return fmt.Errorf("read the CA of the control plane: %w", err)
 	}
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(bundle)
-	controlPlane, _, _ := net.SplitHostPort(o.controlPlane) // It was validated.
+	controlPlane, _, _ := net.SplitHostPort(o.controlPlane) // The address was already validated.
 	return admintoken.Verify(r.Header.Get(admintoken.Header), roots, controlPlane, gateway, time.Now())
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/internal/cachefreshness"
 )
 
-// measured is the Monitor whose state the metric shows. Like all metrics of the manager, that exists before the manager.
+// freshnessMonitor is the Monitor that the gangway_stale_seconds metric reports on. It is a global variable because
+// this metric, like all of the manager's metrics, is registered before the manager is created.
 var measured atomic.Pointer[cachefreshness.Monitor]
 
 func init() {
@@ -26,7 +27,8 @@ func init() {
 	}))
 }
 
-// addFreshness makes a replica that has lost the API server unready, because its webhooks would judge by old caches.
+// addFreshness adds a readiness check that fails when the replica has lost contact with the API server, because its
+// webhooks would then validate requests against stale caches.
 func addFreshness(mgr ctrl.Manager, monitor *cachefreshness.Monitor) error {
 	measured.Store(monitor)
 	if err := monitor.SetupWithManager(mgr); err != nil {

@@ -15,24 +15,27 @@ import (
 	"k8s.io/client-go/util/flowcontrol"
 )
 
-// programMemory is about what the code of the program takes. It counts for the container, but not for Go's limit.
+// programMemory is the approximate size of the program's code in memory. It counts towards the container's memory
+// limit, but not towards Go's.
 const programMemory = 48 << 20
 
-// gcPercent lets the heap grow by half of Go's default. Most of it is the cache, and passes leave little garbage.
+// gcPercent is the GOGC value, which lets the heap grow half as much as Go's default. Most of the heap is the informer
+// cache, and reconciles produce little garbage.
 const gcPercent = 50
 
-// ballast is never touched, so it takes no memory. It lets the heap grow by half of its size more: with a small cache, the
-// collector would otherwise run after each few dozen Pods that are created.
+// ballast is never accessed, so it uses no physical memory. It lets the heap grow by an extra half of the ballast's
+// size between collections. With a small cache, the garbage collector would otherwise run after every few dozen Pod
+// creations.
 var ballast []byte //nolint:unused // The collector counts it.
 
-// limitMemory sets Go's memory limit from that of the container, unless GOMEMLIMIT does. It returns the bytes that the
-// process may use; 0 for no limit.
+// limitMemory tunes the garbage collector, and derives Go's memory limit from the container's limit unless GOMEMLIMIT
+// is set. It returns the number of bytes that the process may use, or 0 if there is no limit.
 func limitMemory() int64 {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 		ballast = make([]byte, 4<<20)
 	}
-	// An error means that there is no limit, or that it cannot be known.
+	// An error means that the container has no memory limit, or that the limit cannot be determined.
 	container, err := memlimit.FromCgroup()
 	if err != nil || container > math.MaxInt64 {
 		container = math.MaxInt64
@@ -49,7 +52,8 @@ func limitMemory() int64 {
 	return limit
 }
 
-// limitRequests returns a configuration whose clients share one limit. That of client-go applies to each kind.
+// limitRequests returns a configuration whose clients all share one rate limit, whereas client-go's own limit applies
+// to each kind separately. If qps is not positive, it returns cfg unchanged.
 func limitRequests(cfg *rest.Config, qps float32, burst int) *rest.Config {
 	if qps <= 0 {
 		return cfg
@@ -62,16 +66,18 @@ func limitRequests(cfg *rest.Config, qps float32, burst int) *rest.Config {
 
 type requestLimit struct {
 	tokens flowcontrol.RateLimiter
-	// events lets one Event at a time wait, so that thousands of them do not delay the Pods.
+	// events lets only one Event at a time wait for the rate limiter, so that thousands of Events do not delay Pod
+	// writes.
 	events sync.Mutex
 }
 
-// urgentPath matches the Lease, the certificate of the webhooks, discovery, which the webhooks wait for, and the probes
-// of package cachefreshness.
+// urgentPath matches the API requests that bypass the rate limit: those for the Lease, for the webhook certificate, for
+// discovery (which the webhooks wait for), and the probes of package cachefreshness.
 var urgentPath = regexp.MustCompile(`/apis/(coordination|admissionregistration)\.k8s\.io/|/api/v1/namespaces/[^/]+/secrets|/api/v1/namespaces$|^/api(/v1)?$|^/apis(/[^/]+){0,2}$`)
 
 func (l *requestLimit) wait(r *http.Request) error {
-	// Requests on behalf of a webhook call or a scrape have the context of that server.
+	// Requests made while handling a webhook call or a metrics scrape are exempt too. They are recognized by the HTTP
+	// server in their context.
 	if r.Context().Value(http.ServerContextKey) != nil || urgentPath.MatchString(r.URL.Path) || r.URL.Query().Has("watch") {
 		return nil
 	}
@@ -97,5 +103,5 @@ func (t limitedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.next.RoundTrip(r)
 }
 
-// WrappedRoundTripper lets client-go cancel requests.
+// WrappedRoundTripper returns the underlying transport, so that client-go can cancel requests.
 func (t limitedTransport) WrappedRoundTripper() http.RoundTripper { return t.next }

@@ -30,7 +30,7 @@ import (
 const (
 	// leaseName is the name of the Lease for leader election.
 	leaseName = cluster.LeaseName
-	// fieldOwner is the manager name of the fields that Gangway writes.
+	// fieldOwner is the field manager name under which Gangway writes objects.
 	fieldOwner = "gangway"
 )
 
@@ -77,9 +77,9 @@ func runManager(ctx context.Context, o options) error {
 	return nil
 }
 
-// runUntilStopped runs the manager until ctx is cancelled. It returns an error if the manager does not stop
-// within the limit: controller-runtime 0.25 does not stop while a cache cannot sync, for example without
-// permissions.
+// runUntilStopped runs the manager until ctx is cancelled. It returns an error if the manager then takes longer than
+// limit to stop. The limit is needed because controller-runtime 0.25 does not stop while a cache cannot sync, for
+// example because permissions are missing.
 func runUntilStopped(ctx context.Context, mgr ctrl.Manager, limit time.Duration) error {
 	stopped := make(chan error, 1)
 	go func() { stopped <- mgr.Start(ctx) }()
@@ -171,7 +171,8 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 
-// metricsOptions returns the options of the metrics server. It has the certificate of the webhook server.
+// metricsOptions returns the metrics server's options. With --metrics-secure, the server uses the webhook server's
+// certificate.
 func metricsOptions(o options, certificates *certs.Certificates) metricsserver.Options {
 	opts := metricsserver.Options{BindAddress: o.metricsBindAddress}
 	if o.metricsSecure {

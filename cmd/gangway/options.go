@@ -73,7 +73,7 @@ func (o *options) complete() {
 	}
 }
 
-// flags returns the flags that set the options, in the groups and the order of the help.
+// flags returns the flags that set the options, grouped and ordered as in the help text.
 func (o *options) flags() cliflag.NamedFlagSets {
 	var sets cliflag.NamedFlagSets
 

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-// validate returns all errors in the flags. Each names the flag, the value, the rule and a valid alternative.
+// validate returns all errors in the flags. Each error names the flag, its value, the rule and a valid alternative.
 func (o options) validate() field.ErrorList {
 	errs := o.validateCluster()
 	errs = append(errs, o.validateWebhook()...)
@@ -89,7 +89,7 @@ func (o options) validateLeaderElection() field.ErrorList {
 	if o.retryPeriod <= 0 {
 		errs = append(errs, command.Invalid("leader-election-retry-period", o.retryPeriod, "must be positive"))
 	}
-	// client-go's rule: renewals are retried with jitter, and the deadline must allow at least one retry.
+	// This is client-go's rule: renewals are retried with jitter, and the deadline must allow at least one retry.
 	least := time.Duration(leaderelection.JitterFactor * float64(o.retryPeriod))
 	if o.renewDeadline <= least {
 		errs = append(errs, command.Invalid("leader-election-renew-deadline", o.renewDeadline,

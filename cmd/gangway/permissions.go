@@ -22,7 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/config"
 )
 
-// missingPermissions returns the permissions in the manifests that the credentials do not have.
+// missingPermissions returns the permissions that Gangway's RBAC manifests grant, but that the manager's credentials
+// lack. It ignores the permissions for disabled features.
 func missingPermissions(ctx context.Context, cfg *rest.Config, o options) ([]rbacv1.PolicyRule, error) {
 	reviews, err := authorizationclient.NewForConfig(cfg)
 	if err != nil {
@@ -80,7 +81,8 @@ func missingPermissions(ctx context.Context, cfg *rest.Config, o options) ([]rba
 	return denied, nil
 }
 
-// isAllowed checks a rule that has one verb, one resource and at most one name.
+// isAllowed asks the API server whether the manager has the permission in rule, which must have one verb, one resource
+// and at most one resource name.
 func isAllowed(ctx context.Context, reviews authorizationclient.AuthorizationV1Interface, namespace string, rule rbacv1.PolicyRule) (bool, error) {
 	resource, subresource, _ := strings.Cut(rule.Resources[0], "/")
 	review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
@@ -96,8 +98,9 @@ func isAllowed(ctx context.Context, reviews authorizationclient.AuthorizationV1I
 	return review.Status.Allowed, nil
 }
 
-// checkPermissions returns an error if the credentials cannot read ModelServings, because then nothing works. It
-// returns a description of other missing permissions, which may be removed on purpose.
+// checkPermissions returns an error if the credentials cannot list ModelServings, because nothing works without that
+// permission. Otherwise it returns descriptions of any other missing permissions, which may have been removed on
+// purpose.
 func checkPermissions(ctx context.Context, cfg *rest.Config, o options) (others []string, err error) {
 	missing, err := missingPermissions(ctx, cfg, o)
 	if err != nil {
@@ -117,8 +120,8 @@ func checkPermissions(ctx context.Context, cfg *rest.Config, o options) (others 
 	return others, nil
 }
 
-// checkOnlyInstallation returns an error if the webhook configurations call the Gangway of another namespace.
-// Two installations would both reconcile all objects.
+// checkOnlyInstallation returns an error if the webhook configurations point to a Gangway installation in another
+// namespace. Two installations would both reconcile every object.
 func checkOnlyInstallation(ctx context.Context, cfg *rest.Config, o options) error {
 	configurations, err := admissionregistrationclient.NewForConfig(cfg)
 	if err != nil {

@@ -23,14 +23,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
-// ownResources are the APIs that Gangway requires.
+// ownResources are Gangway's own custom resources, without which the manager cannot start.
 var ownResources = []schema.GroupVersionResource{
 	workloadv1alpha1.GroupVersion.WithResource("modelservings"),
 	aiinfrav1alpha1.GroupVersion.WithResource("vllmservices"),
 }
 
-// checkCertDir returns an error if cert-manager's certificate exists and cannot be read. It may be missing:
-// then Gangway waits for it.
+// checkCertDir returns an error if cert-manager's certificate files exist but cannot be read. Missing files are not an
+// error, because Gangway waits for them.
 func checkCertDir(o options) error {
 	if o.certMode != string(certs.CertManager) {
 		return nil
@@ -44,7 +44,8 @@ func checkCertDir(o options) error {
 	return nil
 }
 
-// apiServerTimeout is how long Gangway waits for the API server at its start. The liveness probe fails after a minute.
+// apiServerTimeout is how long Gangway waits for the API server at startup. It is shorter than the minute after which
+// the liveness probe fails.
 const apiServerTimeout = 45 * time.Second
 
 // checkAPIs checks that the API server responds, accepts the credentials and serves Gangway's own APIs.

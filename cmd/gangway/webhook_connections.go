@@ -10,25 +10,28 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// API servers call webhooks over HTTP/1.1, and keep their connections after the endpoint of a Pod is removed. In that
-// protocol, a server cannot close an idle connection safely: a request may be on its way. The client then reads EOF, and
-// does not repeat a POST. No period of silence rules this out, because an API server takes its older connections only
-// in a burst of requests.
+// retryResponse is the last thing that the webhook server writes to a connection before closing it. It asks the client
+// to retry.
 //
-// So the last thing that the server writes to a connection is a response that asks for a retry. If a request is on its
-// way, the API server takes this as its answer, and repeats the request at once on another connection. If not, it logs
-// an unsolicited response and closes the connection. The usual status for this, 408, would not do: Go's client treats
-// it like EOF.
+// API servers call webhooks over HTTP/1.1, and keep their connections after a Pod's endpoint is removed. An HTTP/1.1
+// server cannot safely close an idle connection, because a request may be in flight. The client then reads EOF, and
+// does not retry a POST. No idle period is long enough to rule this out, because an API server uses its older
+// connections only during a burst of requests.
+//
+// If a request is in flight, the API server takes retryResponse as the response, and immediately retries on another
+// connection. Otherwise, it logs an unsolicited response and closes the connection. The usual status for this purpose,
+// 408, does not work, because Go's client treats it like EOF.
 const retryResponse = "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 0\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
 
-// closeTimeout is how long a client has to close its end of a connection. Only one that is lost needs all of it.
+// closeTimeout is how long the server waits for a client to close its end of a connection. Only an unreachable client
+// takes that long.
 const closeTimeout = 5 * time.Second
 
-// webhookListener accepts TLS connections that end with retryResponse.
+// webhookListener accepts TLS connections that send retryResponse to the client when they are closed.
 type webhookListener struct {
 	net.Listener
 	logger logr.Logger
-	// closing counts the connections that wait for their client to close them.
+	// closing counts the connections that are waiting for the client to close its end.
 	closing sync.WaitGroup
 }
 
@@ -40,7 +43,7 @@ func listenForWebhooks(address string, config *tls.Config, logger logr.Logger) (
 	return &webhookListener{Listener: listener, logger: logger}, nil
 }
 
-// Accept implements net.Listener.
+// Accept waits for the next connection, and wraps it in a webhookConn.
 func (l *webhookListener) Accept() (net.Conn, error) {
 	conn, err := l.Listener.Accept()
 	if err != nil {
@@ -55,7 +58,8 @@ type webhookConn struct {
 	logOnce, stopOnce sync.Once
 }
 
-// Read logs a failed handshake, which is how a wrong caBundle shows. net/http does that only for a plain *tls.Conn.
+// Read reads from the connection, and logs a failed TLS handshake, which is the symptom of a wrong caBundle. net/http
+// logs such failures only for a plain *tls.Conn.
 func (c *webhookConn) Read(b []byte) (int, error) {
 	if err := c.Handshake(); err != nil {
 		c.logOnce.Do(func() {
@@ -66,19 +70,20 @@ func (c *webhookConn) Read(b []byte) (int, error) {
 	return c.Conn.Read(b)
 }
 
-// Close returns at once, because a stopping http.Server closes its connections one after the other.
+// Close closes the connection in the background and returns immediately, because an http.Server that is shutting down
+// closes its connections one at a time.
 func (c *webhookConn) Close() error {
 	c.stopOnce.Do(func() { c.listener.closing.Go(c.askForRetry) })
 	return nil
 }
 
-// askForRetry writes retryResponse, and reads until the client closes the connection. A socket that is closed earlier
-// answers a request with a reset, which can fail the request before the client has read the response. Errors mean that
-// the client has gone, and needs no response.
+// askForRetry writes retryResponse, and reads until the client closes the connection. If the socket were closed
+// earlier, an incoming request would trigger a TCP reset, which can fail the request before the client has read the
+// response. Errors are ignored, because they mean that the client is gone and does not need a response.
 func (c *webhookConn) askForRetry() {
 	socket := c.NetConn()
 	defer socket.Close()
-	// This is no deadline, because the http.Server may still change those.
+	// Use a timer instead of a deadline, because the http.Server may still change the connection's deadlines.
 	timeout := time.AfterFunc(closeTimeout, func() { _ = socket.Close() })
 	defer timeout.Stop()
 	_ = c.SetDeadline(time.Time{})

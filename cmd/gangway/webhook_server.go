@@ -12,32 +12,34 @@ import (
 )
 
 const (
-	// An API server closes a connection that has been idle for 90 seconds, also one that it has never used. With longer
-	// timeouts here, that is left to the API server, which knows whether it is about to send a request.
+	// An API server closes a connection after 90 idle seconds, even if it has never used the connection. These timeouts
+	// are longer, which leaves closing to the API server. Only it knows whether it is about to send a request.
 	webhookIdleTimeout   = 2 * time.Minute
 	webhookHeaderTimeout = 2 * time.Minute
 )
 
-// webhookServer serves the webhooks, and stops without failing a request. The server of controller-runtime only keeps
-// and instruments the handlers. When that server stops, it cancels the open requests, and closes idle connections on
-// which a request may already be on its way.
+// webhookServer serves the webhooks, and shuts down without failing any request. The embedded controller-runtime server
+// is used only to register and instrument the handlers. It is not started, because on shutdown it cancels open
+// requests, and closes idle connections on which a request may already be in flight.
 type webhookServer struct {
 	webhook.Server
 	address string
 	tls     *tls.Config
-	// stale returns why the caches of the webhooks no longer follow the API server, or nil.
+	// stale returns an error while the webhooks' caches are out of sync with the API server.
 	stale func() error
 }
 
 func newWebhookServer(address string, setCertificate func(*tls.Config), stale func() error) *webhookServer {
-	// The API server uses HTTP/2 only for a webhook on its own machine, and there it costs more CPU time on both sides.
+	// Offer only HTTP/1.1. The API server uses HTTP/2 only for a webhook on its own machine, where it costs both sides
+	// more CPU time.
 	config := &tls.Config{NextProtos: []string{"http/1.1"}}
 	setCertificate(config)
 	return &webhookServer{Server: webhook.NewServer(webhook.Options{WebhookMux: http.NewServeMux()}), address: address, tls: config, stale: stale}
 }
 
-// ServeHTTP passes a request to its webhook, unless the replica is stale. To be unready is not enough then, because API
-// servers keep their connections. They repeat the request on another one, as after retryResponse.
+// ServeHTTP passes a request to its webhook. If the replica's caches are stale, it responds with 503 and closes the
+// connection instead, so that the API server retries on another connection. Failing the readiness probe is not enough,
+// because API servers keep their existing connections.
 func (s *webhookServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err := s.stale(); err != nil {
 		w.Header().Set("Retry-After", "0")
@@ -48,8 +50,8 @@ func (s *webhookServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.WebhookMux().ServeHTTP(w, r)
 }
 
-// Start implements webhook.Server. When ctx ends, it answers the open requests, and waits for the clients to close
-// their connections. The manager limits the time for that.
+// Start implements webhook.Server. When ctx is cancelled, it finishes the open requests, and waits for the clients to
+// close their connections. The manager's shutdown timeout limits that wait.
 func (s *webhookServer) Start(ctx context.Context) error {
 	logger := ctrl.Log.WithName("webhook-server")
 	listener, err := listenForWebhooks(s.address, s.tls, logger)

@@ -8,8 +8,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// checkOwnerExists reads the owner from the API server, once in a run. During a deletion with --cascade=orphan the cache
-// can show the orphans first. If they were adopted again, the garbage collector would delete them.
+// checkOwnerExists returns an error unless the API server confirms that the owner still exists and is not being
+// deleted. It checks once per run. During a deletion with --cascade=orphan, the cache can show the orphaned objects
+// before the owner's deletion. If they were adopted again, the garbage collector would delete them.
 func (r *run) checkOwnerExists(ctx context.Context) error {
 	r.ownerCheck.Do(func() {
 		current := &metav1.PartialObjectMetadata{}

@@ -1,8 +1,9 @@
-// Package apply does the writes that a planner asks for. It is the only package that writes.
+// Package apply performs the API writes that a planner requests, so that the planners never access the cluster
+// themselves.
 //
-// It decides nothing: it does each Action as it is, or returns a Fault with the message of the API
-// server. It makes the writes safe: a create that finds an existing object succeeds only when the object
-// has the same owner, an update sends the observed resourceVersion, and a delete the observed UID.
+// It does not make decisions. It performs each Action as given, or returns a Fault (a failed write) with the API
+// server's message. It also makes the writes safe: a create that finds an existing object succeeds only if that object
+// has the same owner, an update sends the observed resourceVersion, and a delete sends the observed UID.
 package apply
 
 import (
@@ -30,52 +31,55 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// DefaultParallel is the default limit for the parallel writes of one pass.
+// DefaultParallel is the default limit on parallel writes in one reconcile.
 const DefaultParallel = 32
 
-// Writer writes for one kind of owner. Between calls it remembers only where the Pod webhook is skipped.
+// Writer performs planned writes for one kind of owner, such as ModelServings. The only state that it keeps between
+// calls is the set of owners for which the Pod webhook is being skipped.
 type Writer struct {
-	// Client writes. Its reads may be cached and are not used.
+	// Client performs the writes. It is not used for reads, which may be cached.
 	Client client.Client
-	// Live reads from the API server, only for objects that already exist and before adoptions.
+	// Live reads directly from the API server. It is used only to inspect objects that already exist, and to check the
+	// owner before an adoption.
 	Live client.Reader
 	// Recorder emits Events about the owner.
 	Recorder recorder.EventRecorder
-	// Parallel is the limit for parallel writes; 0 means DefaultParallel.
+	// Parallel limits the number of parallel writes. If it is 0, DefaultParallel is used.
 	Parallel int
 
-	// skips holds the recent reasons to create complete Pods. It is nil without InjectPods.
+	// skips holds the recent reasons for bypassing the Pod webhook, by owner. It is nil unless InjectPods was called.
 	skips *cache.Expiring
 }
 
-// Work holds the writes of one pass without the status, in the order of plan.Plan.
+// Work holds the writes of one reconcile, except for the status update. As in plan.Plan, Before runs first, then
+// Sequences, and then After.
 type Work struct {
 	Before    []action.Action
 	Sequences []action.Sequence
 	After     []action.Action
-	// Outdated reports whether the owner has changed since the work was planned. The sequences that have not
-	// started then do not start. Nil means never.
+	// Outdated reports whether the owner has changed since the work was planned. Once it returns true, no further
+	// sequences are started. If it is nil, the work is never outdated.
 	Outdated func() bool
-	// Consume removes the stages from each sequence that has succeeded. A large model is then not in memory twice, as
-	// planned and as cached.
+	// Consume makes Do clear the stages of each sequence that has succeeded, so that a large model's objects are not
+	// held in memory twice, in the plan and in the cache.
 	Consume bool
 }
 
 // Empty reports whether there is nothing to write.
 func (w Work) Empty() bool { return len(w.Before) == 0 && len(w.Sequences) == 0 && len(w.After) == 0 }
 
-// Result is the result of Work. Both lists are in the order of the work.
+// Result is the outcome of Writer.Do. Both lists are in the same order as the actions in the Work.
 type Result struct {
-	// Written are the writes that the cache has to show.
+	// Written lists the successful writes, which the cache must eventually show.
 	Written []Written
-	// Faults are the writes that failed. Actions that did not start because of a fault are not included.
+	// Faults lists the writes that failed. It does not include actions that were skipped because of a failure.
 	Faults []action.Fault
-	// Outdated is true when a part of the work did not start because the owner has changed.
+	// Outdated is true if some of the work was skipped because the owner has changed.
 	Outdated bool
 }
 
-// Written describes an object after a write. A create that finds the object of the same owner and a
-// delete that finds none count as writes, because the cache was stale.
+// Written describes an object after a write. A create that finds an existing object with the same owner, and a delete
+// that finds no object, also count as writes, because they show that the cache was stale.
 type Written struct {
 	schema.GroupVersionKind
 	Verb action.Verb
@@ -85,7 +89,8 @@ type Written struct {
 	ResourceVersion string
 }
 
-// Do does the work for owner. When it returns no faults, is not outdated and ctx is not done, all of it is done.
+// Do performs the writes in work on behalf of owner. The work is complete if the result has no Faults, the result is
+// not Outdated, and ctx is not done.
 func (w *Writer) Do(ctx context.Context, owner client.Object, work Work) Result {
 	r := w.run(owner)
 	all := outcome{done: true}
@@ -101,7 +106,7 @@ func (w *Writer) Do(ctx context.Context, owner client.Object, work Work) Result 
 	return all.Result
 }
 
-// run is one call of Do.
+// run holds the state of one call to Do.
 type run struct {
 	*Writer
 	owner   client.Object
@@ -126,8 +131,8 @@ func (w *Writer) run(owner client.Object) *run {
 	}
 }
 
-// outcome is the result of a part of the work. done: every action has succeeded, or failed in a way that
-// does not block the next ones.
+// outcome is the result of a part of the work. done is true if every action has succeeded, or has failed in a way that
+// does not block later actions.
 type outcome struct {
 	Result
 	done bool
@@ -148,8 +153,8 @@ func sum(parts []outcome) outcome {
 	return all
 }
 
-// sequences runs the sequences in parallel. Creates of an earlier sequence start before those of a later one, so that
-// the lowest ordinals are complete when not all objects can be created.
+// sequences runs the work's sequences in parallel. Creates from an earlier sequence take priority over creates from a
+// later one, so that the ServingGroups with the lowest ordinals are complete if not all objects can be created.
 func (r *run) sequences(ctx context.Context, work Work) outcome {
 	all := make([]outcome, len(work.Sequences))
 	var mu sync.Mutex
@@ -187,7 +192,7 @@ func (r *run) sequence(ctx context.Context, rank int, stages [][]action.Action) 
 	return all
 }
 
-// stage runs the actions of a stage in parallel. rank is the position of their sequence.
+// stage runs the actions of one stage in parallel. rank is the index of their sequence, and lower ranks take priority.
 func (r *run) stage(ctx context.Context, rank int, actions []action.Action) outcome {
 	all := make([]outcome, len(actions))
 	var wg sync.WaitGroup
@@ -202,7 +207,7 @@ func (r *run) stage(ctx context.Context, rank int, actions []action.Action) outc
 	return sum(all)
 }
 
-// act does one action as soon as the limiter allows it.
+// act waits until the limiter allows another write, performs one action, and records its metrics and its Event.
 func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 	limiter := r.others
 	if a.Verb == action.Create {
@@ -216,7 +221,8 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 	limiter.release(fault == nil || overwritten)
 	gvk := r.gvk(a.Object)
 	if fault != nil {
-		// A refused Job says nothing about Pods, and must not keep a model from scaling or recovering.
+		// A rejected Job does not mean that Pods would be rejected, and must not keep a model from scaling or
+		// recovering.
 		_, isJob := a.Object.(*batchv1.Job)
 		if fault.stopsCreates && !isJob {
 			r.creates.stop()
@@ -235,14 +241,14 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 	}}}, done: true}
 }
 
-// write does one action. written is the object as the API server has it now; wrote is false when nothing
-// had to be written.
+// write sends one action to the API server. written is the resulting object, and wrote is false if nothing had to be
+// written.
 func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *writeFailure) {
 	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) && !r.isForQuotaGang(a) {
 		return nil, false, refused(a, fmt.Sprintf("%s %q was not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
 	}
-	// The objects of a plan are read-only: some belong to the cache.
+	// Copy the object, because a plan's objects are read-only. Some of them belong to the cache.
 	obj := a.Object.DeepCopyObject().(client.Object)
 	switch a.Verb {
 	case action.Create:
@@ -279,7 +285,8 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 	}
 }
 
-// isForPodOfDeployment allows the writes to a Pod that the owner controls only through others.
+// isForPodOfDeployment reports whether an action deletes, or sets the deletion cost of, a Pod of the owner's
+// Deployment. Those writes are allowed even though the owner controls the Pod only indirectly.
 func (r *run) isForPodOfDeployment(a action.Action) bool {
 	name := r.owner.GetName()
 	isAllowed := a.Verb == action.Delete || a.Verb == action.ForceDelete || a.Reason == deletioncost.Reason
@@ -298,8 +305,8 @@ func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (m
 	return r.existing(ctx, a)
 }
 
-// delete deletes the observed object. It does nothing when the object is already deleted, or when
-// another object has its name.
+// delete deletes the observed object, and reports whether it did. It does nothing if the object is already gone, or has
+// been replaced by another object with the same name.
 func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (bool, *writeFailure) {
 	preconditions := client.Preconditions{UID: ptr.To(obj.GetUID())}
 	if a.IfUnchanged {
@@ -307,7 +314,7 @@ func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (b
 	}
 	opts := []client.DeleteOption{preconditions}
 	if _, isJob := obj.(*batchv1.Job); isJob {
-		// By default, the Pods of a deleted Job keep running.
+		// Request cascading deletion, because by default the Pods of a deleted Job keep running.
 		opts = append(opts, client.PropagationPolicy(metav1.DeletePropagationBackground))
 	}
 	if a.Verb == action.ForceDelete {

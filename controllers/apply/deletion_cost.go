@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// updateDeletionCost writes the deletion cost of a VLLMService's Pod. The cache has only a part of such a Pod, so the rest is
-// read from the API server. Like any update, it fails if the Pod has changed since it was observed.
+// updateDeletionCost writes the deletion cost of a VLLMService's Pod. The cache holds only part of such a Pod, so the
+// full Pod is read from the API server first. Like any update, it fails if the Pod has changed since it was observed.
 func (r *run) updateDeletionCost(ctx context.Context, a action.Action) (metav1.Object, bool, *writeFailure) {
 	pod := &corev1.Pod{}
 	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(a.Object), pod); err != nil {

@@ -16,14 +16,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// cacheLabels are the labels that the caches select by. They do not show an object without them.
+// cacheLabels are the labels that the manager's caches select by. An object that loses its label disappears from the
+// cache.
 var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy, weightsjob.Label}
 
-// existing handles a create that finds an object of the same name. An object of the same owner is the wanted
-// one: the cache is stale, or the object lost a label that the cache selects by, and existing restores its
-// labels. A Pod that lost its label counts as deleted, because the rest of its role replica was recreated, so
-// it is reported and not changed. A ControllerRevision with other content is a hash collision, unless the wanted
-// one has the number 0: that was rebuilt from Pods, because the cache does not show the original.
+// existing handles a create that failed because an object with the same name exists. If that object has the same owner,
+// it is the desired object: either the cache is stale, or the object has lost a label that the cache selects by, which
+// existing then restores.
+//
+// A Pod that has lost its label is reported as a failure instead of being changed. It counts as deleted, because the
+// other Pods of its role replica were already recreated.
+//
+// A ControllerRevision with different content is a hash collision, unless the desired revision has the number 0. Such a
+// revision was rebuilt from Pods, because the cache does not show the original.
 func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, fault *writeFailure) {
 	gvk := r.gvk(a.Object)
 	current = reflect.New(reflect.TypeOf(a.Object).Elem()).Interface().(client.Object)
@@ -50,6 +55,6 @@ func (r *run) existing(ctx context.Context, a action.Action) (current client.Obj
 	if err := r.Client.Update(ctx, current); err != nil {
 		return nil, false, failed(a, fmt.Errorf("restore the labels of %s %q: %w", gvk.Kind, current.GetName(), err))
 	}
-	// An admission policy may have changed them again.
+	// An admission policy may have changed the labels again.
 	return current, true, checkLabels(a, gvk.Kind, current)
 }

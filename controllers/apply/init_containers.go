@@ -13,8 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// fitTemplate gives a new template of a Deployment the init containers that its namespace admits, because the controller of
-// the ReplicaSet would repeat a refused Pod for ever. That controller also reports a refusal that remains.
+// fitTemplate uses dry runs to adjust Gangway's init containers in a Deployment's new template until the namespace
+// admits the Pod, because the ReplicaSet controller would retry a rejected Pod forever. If the Pod is still rejected,
+// the ReplicaSet controller reports that.
 func (r *run) fitTemplate(ctx context.Context, d *appsv1.Deployment) {
 	template := &d.Spec.Template
 	if !hasNewInitContainers(template) {
@@ -33,8 +34,10 @@ func hasNewInitContainers(template *corev1.PodTemplateSpec) bool {
 	return i >= 0 && template.Spec.InitContainers[i].TerminationMessagePath == ""
 }
 
-// refitTemplate is like fitTemplate, but for an update. If an admission policy mutates templates, the planner rebuilds the template for
-// every update. To avoid restarting the Pods, the init containers keep their stored resources unless the update starts a rollout anyway.
+// refitTemplate adjusts Gangway's init containers to what the namespace admits when a Deployment is updated, as
+// fitTemplate does on creation. If an admission policy mutates templates, the planner rebuilds the template for every
+// update. To avoid restarting the Pods, the init containers keep their stored resources unless the update starts a
+// rollout anyway.
 func (r *run) refitTemplate(ctx context.Context, d *appsv1.Deployment) error {
 	if !hasNewInitContainers(&d.Spec.Template) {
 		return nil
@@ -63,7 +66,8 @@ func (r *run) refitTemplate(ctx context.Context, d *appsv1.Deployment) error {
 	return nil
 }
 
-// fitPod calls create until the namespace admits Gangway's init containers, which take as few devices as the namespace allows.
+// fitPod calls create with pod, and retries with adjustments to Gangway's init containers while the namespace rejects
+// them. The init containers request as few devices as the namespace allows.
 func (r *run) fitPod(ctx context.Context, pod *corev1.Pod, create func(*corev1.Pod) error) error {
 	return initcontainer.UntilAdmitted(pod, func(pod *corev1.Pod) error {
 		if slices.ContainsFunc(pod.Spec.InitContainers, initcontainer.IsAdded) {
@@ -73,8 +77,8 @@ func (r *run) fitPod(ctx context.Context, pod *corev1.Pod, create func(*corev1.P
 	})
 }
 
-// declineDevices keeps a LimitRange from giving devices to Gangway's containers in pod, and reports whether it has changed pod. server is
-// a Pod spec that has the engine's devices.
+// declineDevices keeps a LimitRange's defaults from assigning devices, such as GPUs, to Gangway's helper containers in
+// pod. It reports whether it changed pod. server is a Pod spec that requests the engine's devices.
 func (r *run) declineDevices(ctx context.Context, pod *corev1.Pod, server *corev1.PodSpec) bool {
 	devices := engine.Devices(engine.Read(server).Container())
 	return initcontainer.DeclineDevices(pod, devices, func(pod *corev1.Pod) error { return r.Client.Create(ctx, pod, client.DryRunAll) })

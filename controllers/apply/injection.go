@@ -24,29 +24,33 @@ import (
 )
 
 const (
-	// skipPeriod is how long Pods are created complete after the webhook did not inject one.
+	// skipPeriod is how long the controller sets the scheduling fields of new Pods itself after the Pod webhook has
+	// failed to inject them.
 	skipPeriod = 30 * time.Second
-	// A call that fails after slowFailure or more ends the injection for all owners, so that they do not wait in turn.
+	// slowFailure is the duration from which a failed call to the Pod webhook suspends injection for all owners, so
+	// that they do not each have to wait for the same failure.
 	slowFailure = time.Second
-	// allOwners is the key of such a failure in Writer.skips. The other keys are the UIDs of owners.
+	// allOwners is the key in Writer.skips for a failure that suspends injection for all owners. The other keys are
+	// owner UIDs.
 	allOwners = "all"
 )
 
-// The results in the metric of injections.
+// These are the values of the result label in the gangway_pod_injections_total metric.
 const (
 	resultInjected  = "Injected"
 	resultNotCalled = "NotCalled"
 	resultFailed    = "Failed"
 )
 
-// skip is the reason why Pods are created complete.
+// skip records why Pods are created without the Pod webhook's injection, as a metric label and a message for the Event.
 type skip struct{ result, message string }
 
-// InjectPods makes the Writer leave the scheduler and the gang annotations of Pods to the Pod webhook. Where that
-// fails, it creates the Pods complete, as they are planned. Call it before Do.
+// InjectPods makes the Writer leave it to the Pod webhook to set the scheduler name and the gang annotations on Pods.
+// If injection fails, the Writer creates the Pods with those fields already set, as planned. Call InjectPods before Do.
 func (w *Writer) InjectPods() { w.skips = cache.NewExpiring() }
 
-// send creates an object, and stores the response of the API server in it.
+// send creates obj, and stores the API server's response in it. It first adjusts Jobs, Deployments and Pods to what the
+// namespace admits.
 func (r *run) send(ctx context.Context, obj client.Object) error {
 	switch o := obj.(type) {
 	case *batchv1.Job:
@@ -92,15 +96,17 @@ func (r *run) sendPod(ctx context.Context, pod *corev1.Pod) error {
 	return r.sendComplete(ctx, pod, reason)
 }
 
-// mayBeCausedByGate reports whether the complete Pod could get another response than the gated one. Not only
-// Gangway's webhook can reject a gated Pod: so can each webhook and policy that runs before it.
+// mayBeCausedByGate reports whether err, from creating a gated Pod (one that is marked for injection by the Pod
+// webhook), might not occur for the complete Pod. A gated Pod can be rejected not only by Gangway's webhook, but also
+// by any webhook or policy that runs before it.
 func mayBeCausedByGate(err error) bool {
 	var response apierrors.APIStatus
 	return errors.As(err, &response) && !apierrors.IsAlreadyExists(err) && !apierrors.IsConflict(err) &&
 		!apierrors.IsTooManyRequests(err) && kindOf(err) != action.QuotaExceeded
 }
 
-// sendComplete creates a Pod without the webhook. Only its success shows that the gate was the obstacle.
+// sendComplete creates a Pod with its scheduling fields already set, instead of relying on the Pod webhook. It records
+// and reports the reason only if that succeeds, because only then is it clear that injection was the problem.
 func (r *run) sendComplete(ctx context.Context, pod *corev1.Pod, reason skip) error {
 	if err := r.Client.Create(ctx, pod); err != nil {
 		return err
@@ -121,8 +127,8 @@ func (r *run) sendComplete(ctx context.Context, pod *corev1.Pod, reason skip) er
 	return nil
 }
 
-// reportLostGang warns of a Pod that was stored outside its PodGroup, which no update can repair. Webhooks of other projects
-// that were built with old API types drop the field.
+// reportLostGang emits a warning if a Pod was stored without its spec.schedulingGroup, and is therefore outside its
+// PodGroup. An update cannot repair that. Third-party webhooks that were built with old API types drop the field.
 func (r *run) reportLostGang(planned, stored action.Object) {
 	pod, isPod := planned.(*corev1.Pod)
 	if !isPod || pod.Spec.SchedulingGroup == nil || kubernetes.API.GangOf(pod) == kubernetes.API.GangOf(stored.(*corev1.Pod)) {

@@ -16,13 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// fitJob returns a planned Job in a form that the cluster admits, and with as few devices as the namespace allows.
+// fitJob returns a variant of a planned download Job that the cluster admits, and that requests as few devices as the
+// namespace allows.
 func (r *run) fitJob(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
 	forms := weightsjob.Forms(planned)
 	job := r.admittedForm(ctx, forms)
 	pod := podOfJob(job)
-	// The first form has only the devices that the user has set for the Job. The last form has the engine's devices, which can exceed the
-	// namespace's minimum.
+	// The first variant has only the devices that the user has set for the Job. The last variant has the engine's
+	// devices, which can exceed the namespace's minimum.
 	userSpec, engineSpec := &forms[0].Spec.Template.Spec, &forms[len(forms)-1].Spec.Template.Spec
 	for i := range pod.Spec.Containers {
 		c := &pod.Spec.Containers[i]
@@ -39,14 +40,14 @@ func (r *run) fitJob(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
 	return job
 }
 
-// admittedForm returns the first form of a Job that the cluster admits. If there is none, it returns the first form that
-// only exceeds a quota, or else the very first form, whose rejection the status then reports.
+// admittedForm returns the first variant of a Job that the cluster admits in a dry run. If all are rejected, it returns
+// the first variant that only exceeds a quota, or else the very first variant, whose rejection the status then reports.
 func (r *run) admittedForm(ctx context.Context, forms []*batchv1.Job) *batchv1.Job {
 	var lacksRoom *batchv1.Job
 	for _, job := range forms {
 		err := r.tryJob(ctx, job)
 		switch {
-		// No form changes the name, or the number of Jobs.
+		// Another variant would not avoid a transient error, a name conflict or a quota on the number of Jobs.
 		case err == nil, kindOf(err) == action.Transient, apierrors.IsAlreadyExists(err), strings.Contains(err.Error(), "count/jobs.batch"):
 			return job
 		case kindOf(err) == action.QuotaExceeded:
@@ -56,7 +57,8 @@ func (r *run) admittedForm(ctx context.Context, forms []*batchv1.Job) *batchv1.J
 	return cmp.Or(lacksRoom, forms[0])
 }
 
-// tryJob tries the Pod too, because most rules see only Pods, and the Job controller would repeat a refused one for ever.
+// dryRunJob checks with dry runs whether the cluster admits a Job and its Pod. The Pod is checked too, because most
+// admission rules apply only to Pods, and the Job controller would retry a rejected Pod forever.
 func (r *run) tryJob(ctx context.Context, job *batchv1.Job) error {
 	if err := r.Client.Create(ctx, podOfJob(job), client.DryRunAll); err != nil {
 		return err

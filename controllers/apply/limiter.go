@@ -6,12 +6,12 @@ import (
 	"sync"
 )
 
-// limiter bounds the number of writes in progress. It starts slowly, as the controllers of Kubernetes
-// do: each success raises the bound by one, so that 1, 2, 4, 8, ... writes run in parallel, up to the
-// limit. A fault that the next write would meet too stops it.
+// limiter bounds the number of concurrent writes. It uses a slow start, like the Kubernetes controllers: each success
+// raises the bound by one, so that 1, 2, 4, 8, ... writes run in parallel, up to the limit. The caller stops it after a
+// failure that the next write would also hit.
 //
-// Waiting writes start in the order of their rank, lowest first: a quota that is too small for all
-// groups is used for the lowest groups, not for a part of each.
+// Waiting writes start in order of rank, lowest first. A quota that is too small for all ServingGroups is therefore
+// spent on completing the lowest groups, instead of on a part of each group.
 type limiter struct {
 	limit int
 
@@ -26,8 +26,8 @@ type limiter struct {
 // newLimiter returns a limiter that allows bound writes at first and raises the bound up to limit.
 func newLimiter(bound, limit int) *limiter { return &limiter{bound: bound, limit: limit} }
 
-// acquire waits until a write may start. It returns false when the limiter is stopped or ctx is done; do
-// not call release then.
+// acquire waits until a write may start. It returns false if the limiter is stopped or ctx is done, in which case the
+// caller must not call release.
 func (l *limiter) acquire(ctx context.Context, rank int) bool {
 	t := l.enqueue(rank)
 	select {
@@ -58,7 +58,7 @@ func (l *limiter) enqueue(rank int) *ticket {
 	return t
 }
 
-// release ends a write. A success raises the bound.
+// release marks a write as finished. A successful write raises the bound by one, up to the limit.
 func (l *limiter) release(success bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -77,7 +77,7 @@ func (l *limiter) stop() {
 	l.dispatch()
 }
 
-// dispatch answers waiting writes as far as the bound allows.
+// dispatch starts as many waiting writes as the bound allows, or rejects all of them if the limiter is stopped.
 func (l *limiter) dispatch() {
 	for len(l.waiting) > 0 && (l.stopped || l.inFlight < l.bound) {
 		t := heap.Pop(&l.waiting).(*ticket)
@@ -88,10 +88,10 @@ func (l *limiter) dispatch() {
 	}
 }
 
-// ticket is a waiting write.
+// ticket represents a write that is waiting for the limiter.
 type ticket struct {
 	rank, number int
-	// index is the position in the queue; -1 after the answer.
+	// index is the ticket's position in the heap, or -1 once the ticket has left it.
 	index    int
 	admitted chan bool
 }

@@ -13,12 +13,15 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// isForQuotaGang allows the writes to a gang that holds the owner's quota. Its scheduler creates it, so it has no controller.
+// isForQuotaGang reports whether an action updates or deletes a gang that holds the owner's quota, such as a Kueue
+// Workload. Those writes are allowed even though the gang has no controller reference, because the scheduler creates
+// it.
 func (r *run) isForQuotaGang(a action.Action) bool {
 	return a.Verb != action.Create && schedulers.HoldsQuota(a.Object) && a.Object.GetLabels()[names.LabelModelServing] == r.owner.GetName()
 }
 
-// update patches a gang that holds quota, because the cache has only some of its fields. Any other object gets a regular update.
+// update writes obj to the API server. A gang that holds quota, such as a Kueue Workload, is patched, because the cache
+// has only some of its fields. Any other object gets a regular update.
 func (r *run) update(ctx context.Context, obj client.Object) error {
 	api, holdsQuota := schedulers.APIOf(obj).(gang.QuotaAPI)
 	if !holdsQuota {

@@ -17,9 +17,9 @@ import (
 // maxRevisionNames is how many names are tried for a ControllerRevision.
 const maxRevisionNames = 10
 
-// createRevision creates a ControllerRevision. If an object of another owner has the name, it tries the next
-// one with the same hash. StatefulSet and DaemonSet use another hash instead. But the hash is also a label of
-// the Pods, so another one would replace them.
+// createRevision creates a ControllerRevision. If another owner's object has the name, it tries an alternative name
+// with the same hash. StatefulSets and DaemonSets change the hash instead, but here the hash is also a Pod label, so
+// changing it would replace the Pods.
 func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Object, bool, *writeFailure) {
 	name := a.Object.GetName()
 	if r.isChangedByAdmission(ctx, a.Object.(*appsv1.ControllerRevision)) {
@@ -37,8 +37,9 @@ func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Objec
 	}
 }
 
-// isChangedByAdmission reports whether a policy changes the data of a revision. That looks like a hash collision, and would
-// for every other hash, too. So it is checked only after one.
+// isChangedByAdmission uses a dry run to report whether an admission policy changes a ControllerRevision's data. Such a
+// change looks like a hash collision, and would recur with every other hash. The check therefore runs only after the
+// status has recorded a collision.
 func (r *run) isChangedByAdmission(ctx context.Context, wanted *appsv1.ControllerRevision) bool {
 	if ms, _ := r.owner.(*workloadv1alpha1.ModelServing); ms == nil || ms.Status.CollisionCount == nil {
 		return false

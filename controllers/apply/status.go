@@ -16,8 +16,8 @@ import (
 // maxNote is the longest note that the API server accepts in an Event, in bytes.
 const maxNote = 1024
 
-// Status updates the status of observed when set changes it, at the observed resourceVersion. It returns
-// the current object and does not change observed.
+// Status calls set on a copy of observed, and updates the status if the copy differs, using the observed
+// resourceVersion. It returns the current object and whether it was written. It does not modify observed.
 func Status[T client.Object](ctx context.Context, c client.Client, observed T, set func(T)) (now T, wrote bool, err error) {
 	wanted := observed.DeepCopyObject().(T)
 	set(wanted)
@@ -30,7 +30,8 @@ func Status[T client.Object](ctx context.Context, c client.Client, observed T, s
 	return wanted, true, nil
 }
 
-// Emit emits an Event about owner. verb is its machine-readable action.
+// Emit emits an Event about owner, truncating a message that is too long. verb becomes the Event's machine-readable
+// action field.
 func (w *Writer) Emit(owner client.Object, verb string, e action.Event) {
 	note := e.Message
 	if len(note) > maxNote {

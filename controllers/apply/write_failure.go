@@ -14,11 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// kindOf classifies an error of the API server.
+// kindOf classifies an error from the API server.
 //
-// Most 4xx responses reject the object itself, so the same request would fail again. The exceptions are
-// conflicts, timeouts, throttling and a terminating namespace. All other errors are worth a retry, for
-// example a webhook that cannot be called or a broken connection.
+// Most 4xx responses reject the object itself, so the same request would fail again. The exceptions include conflicts,
+// timeouts, throttling and a terminating namespace. All other errors are worth retrying, such as an unreachable webhook
+// or a broken connection.
 func kindOf(err error) action.FaultKind {
 	if defeat := (*foreignmutations.HarmfulChange)(nil); errors.As(err, &defeat) {
 		return foreignmutations.KindHarmfulChange
@@ -45,19 +45,20 @@ func kindOf(err error) action.FaultKind {
 	return action.Transient
 }
 
-// writeFailure is an action.Fault with its scope.
+// writeFailure describes a failed write, and how it affects the other writes of the reconcile.
 type writeFailure struct {
 	action.Fault
-	// stopsCreates: the next create would probably fail for the same reason.
+	// stopsCreates is true if the next create would probably fail for the same reason.
 	stopsCreates bool
-	// otherOwner: an object of another owner has the name.
+	// otherOwner is true if the name is taken by an object that the owner does not control.
 	otherOwner bool
-	// stale: the object has changed since the plan read it, so what the plan concluded from it may be wrong.
+	// stale is true if the object has changed since the planner read it, so that the plan's conclusions about it may be
+	// wrong.
 	stale bool
 }
 
-// failed returns the fault for an error. An exceeded quota, a rejection by admission and an API server
-// that does not respond also stop the other creates: one attempt is enough to know.
+// failed converts an API error into a writeFailure. An exceeded quota, a rejection by admission or an unresponsive API
+// server also stops the remaining creates, because they would fail in the same way.
 func failed(a action.Action, err error) *writeFailure {
 	kind := kindOf(err)
 	return &writeFailure{
@@ -71,21 +72,22 @@ func refused(a action.Action, message string) *writeFailure {
 	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.Refused, Message: message}}
 }
 
-// collision returns the fault for a name with a hash that an object of the same owner with other
-// content has.
+// collision returns the failure for a hash collision, in which an object with the same owner and the same hash in its
+// name has different content.
 func collision(a action.Action, kind string) *writeFailure {
 	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.HashCollision, Message: fmt.Sprintf(
 		"%s %q already exists with the same hash but different content", kind, a.Object.GetName())}}
 }
 
-// overwritten returns the fault for an update that the API server accepted without a change.
+// overwritten returns the failure for an update that the API server accepted without changing the object, because
+// admission reverted it.
 func overwritten(a action.Action, kind string) *writeFailure {
 	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.Overwritten, Message: fmt.Sprintf(
 		"the update of %s %q had no effect: an admission webhook or policy in the cluster reverts it", kind, a.Object.GetName())}}
 }
 
-// checkOwner returns a fault when the object current, which has the name of the one that a creates, is
-// terminating or has another owner.
+// checkOwner returns a failure if current, the existing object with the name that the action tried to create, is
+// terminating or is not controlled by owner.
 func checkOwner(a action.Action, kind string, current, owner metav1.Object) *writeFailure {
 	otherOwner := !metav1.IsControlledBy(current, owner)
 	switch {
@@ -100,7 +102,8 @@ func checkOwner(a action.Action, kind string, current, owner metav1.Object) *wri
 	}
 }
 
-// checkLabels returns a fault when the cache does not show the object current because of its labels.
+// checkLabels returns a failure if a label that the cache selects by differs between current and the action's object,
+// which hides current from the manager.
 func checkLabels(a action.Action, kind string, current metav1.Object) *writeFailure {
 	for _, key := range cacheLabels {
 		if got, want := current.GetLabels()[key], a.Object.GetLabels()[key]; got != want {
@@ -112,7 +115,7 @@ func checkLabels(a action.Action, kind string, current metav1.Object) *writeFail
 	return nil
 }
 
-// describeOwner names the owner of an object and says how to free the name.
+// describeOwner returns a message that says who controls current, and how to free its name.
 func describeOwner(current, owner metav1.Object) string {
 	controller := metav1.GetControllerOf(current)
 	switch {

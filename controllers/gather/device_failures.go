@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// deviceEventReader is a reader with a cheaper way to find the Events that podstate.WithDeviceFailure needs.
+// deviceEventReader is an optional interface of the live reader. It offers a cheaper way to find the Events that
+// podstate.WithDeviceFailure needs.
 type deviceEventReader interface {
 	DeviceEvents(ctx context.Context, namespace string) ([]corev1.Event, error)
 }

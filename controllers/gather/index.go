@@ -14,14 +14,15 @@ import (
 )
 
 const (
-	// IndexOwner finds objects by the UID of the ModelServing that controls them. The UID differs from
-	// that of a deleted ModelServing of the same name.
+	// IndexOwner is the name of the index of objects by the UID of their controlling ModelServing. Using the UID
+	// excludes the objects of a deleted ModelServing with the same name.
 	IndexOwner = ownerindex.Field
-	// IndexTerminatingOnNode finds terminating Pods by their Node. It stays for programs written against earlier releases.
+	// IndexTerminatingOnNode is the name of the index of terminating Pods by node name. It is kept for programs written
+	// against earlier releases.
 	IndexTerminatingOnNode = "gangway.terminatingOnNode"
 )
 
-// Index registers the indexes that Snapshot needs, without the index of PodGroups.
+// Index registers the cache indexes that Snapshot needs, except for the PodGroup index, whose API may not be served.
 func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, obj := range []client.Object{&corev1.Pod{}, &corev1.Service{}, &appsv1.ControllerRevision{}} {
 		if err := ownerindex.Add(ctx, indexer, obj); err != nil {
@@ -37,13 +38,13 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// IndexPodGroups registers the index of Volcano's PodGroups. Call it when the cluster serves them. The first list
-// waits until the cache is synced.
+// IndexPodGroups registers the owner index for Volcano's PodGroups. Call it once the cluster serves them. The first
+// List call afterwards blocks until the cache has synced.
 func IndexPodGroups(ctx context.Context, indexer client.FieldIndexer) error {
 	return ownerindex.Add(ctx, indexer, volcano.API.NewGang())
 }
 
-// Owner returns the reference to the ModelServing that controls obj; nil when none does.
+// Owner returns the reference to the ModelServing that controls obj, or nil if there is none.
 func Owner(obj metav1.Object) *metav1.OwnerReference { return ownerindex.Owner(obj) }
 
 func terminatingOn(obj client.Object) []string {

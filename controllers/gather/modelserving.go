@@ -1,4 +1,5 @@
-// Package gather reads the state of the cluster that planners need. It decides nothing.
+// Package gather reads the cluster state that the planners need, and returns it as a snapshot. It does not make
+// decisions.
 package gather
 
 import (
@@ -27,24 +28,27 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// ModelServings gathers Snapshots.
+// ModelServings gathers the snapshots from which ModelServings are planned.
 type ModelServings struct {
-	// Cache is the manager's cached reader, with the indexes of Index.
+	// Cache is the manager's cached reader. It must have the indexes that Index registers.
 	Cache client.Reader
-	// Live reads from the API server. It is used for a Node that is not in the cache, for Events, and to find capacity for a move.
+	// Live reads directly from the API server. Its uses include Nodes that are not in the cache, Events, and finding
+	// capacity to move a replica to another node.
 	Live client.Reader
-	// Moves confirms that the cluster has capacity for a move. If it is nil, each Snapshot that needs to know reads the cluster from Live.
+	// Moves checks that the cluster has capacity to move a failing replica to another node. If it is nil, each Snapshot
+	// call that needs the check reads the cluster through Live.
 	Moves *moveroom.Gate
-	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
-	// served, their index is registered.
+	// Gang returns which gang schedulers are installed, and their features. If it reports that a scheduler's PodGroups
+	// are served, their owner index must already be registered.
 	Gang func(context.Context) (state.GangSupport, error)
-	// Scheduler reads the queues and the configuration of the gang scheduler. Default: from Live.
+	// Scheduler reads the gang scheduler's queues and configuration. If it is nil, Live is used.
 	Scheduler gang.Get
-	// Route gathers the input of the route.
+	// Route gathers the objects needed to plan the model's HTTPRoute.
 	Route func(context.Context, *workloadv1alpha1.ModelServing) (route.Input, error)
-	// Unread is plan.Memo.Unread. Default: all objects are read.
+	// Unread returns a snapshot without the objects of the healthy, unchanged ServingGroups that the planner remembers
+	// (see plan.Memo.Unread). If it is nil, all objects are examined.
 	Unread func(state.Snapshot) state.Snapshot
-	// Downloads reads the Jobs that download weights, and their Pods. Default: Live.
+	// Downloads reads the Jobs that download weights, and their Pods. If it is nil, Live is used.
 	Downloads client.Reader
 }
 
@@ -63,7 +67,7 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 		s.Gang.NamespaceQueue = namespace.Annotations[names.AnnotationQueue]
 	}
 
-	// Orphans first: an object that is adopted between the two lists must not be missing from both.
+	// List the orphans first, so that an object that is adopted between the two lists is not missing from both.
 	if err := g.addOrphans(ctx, &s); err != nil {
 		return s, err
 	}
@@ -82,7 +86,8 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 		return s, err
 	}
 
-	// After the lists, which show whether the cache has the last write of the Service.
+	// Read the route (below) only after the lists above. They show whether the cache has the last write of the route's
+	// Service, so reading the route earlier could return a stale Service unnoticed.
 	if err := g.addScheduler(ctx, &s); err != nil {
 		return s, err
 	}
@@ -105,7 +110,8 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	return s, err
 }
 
-// addNodes adds the few Nodes that bear on the plan. unread are the Pods of the groups that are not at rest.
+// addNodes adds the few Nodes that affect the plan to the snapshot. unread holds the Pods that the planner must
+// examine, which excludes the Pods of healthy, unchanged ServingGroups.
 func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread []*corev1.Pod) (err error) {
 	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread, modelinfo.DrainingNodes(&s.ModelServing.Status))
 	if err != nil {
@@ -127,9 +133,9 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 	})
 }
 
-// addMissingRevisions reads the ControllerRevisions that are in use but not in the cache: another client
-// may have removed the label that the cache selects by. Without them, protected groups could not be
-// recreated.
+// addMissingRevisions reads the ControllerRevisions that are in use but not in the cache from the API server. Another
+// client may have removed the label that the cache selects by. Without these revisions, the ServingGroups that are
+// protected from a rollout could not be recreated.
 func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapshot, missing []string) error {
 	get := func(name string) (*appsv1.ControllerRevision, error) {
 		rev := &appsv1.ControllerRevision{}
@@ -173,7 +179,7 @@ func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error
 	return nil
 }
 
-// list lists the objects with a value of IndexOwner.
+// list fills list with the cached objects in the namespace of ms whose IndexOwner value is owner.
 func (g *ModelServings) list(ctx context.Context, ms *workloadv1alpha1.ModelServing, owner string, list client.ObjectList) error {
 	err := g.Cache.List(ctx, list, client.InNamespace(ms.Namespace),
 		client.MatchingFields{IndexOwner: owner}, client.UnsafeDisableDeepCopy)
@@ -183,7 +189,8 @@ func (g *ModelServings) list(ctx context.Context, ms *workloadv1alpha1.ModelServ
 	return nil
 }
 
-// readNodes returns the Nodes of terminating Pods, and those with some other names.
+// readNodes returns, by name, the Nodes of terminating Pods and the Nodes named in others. Nodes that do not exist are
+// omitted.
 func readNodes(ctx context.Context, cache, live client.Reader, pods []*corev1.Pod, others []string) (map[string]*corev1.Node, error) {
 	wanted := sets.New(others...)
 	for _, pod := range pods {
@@ -199,7 +206,8 @@ func readNodes(ctx context.Context, cache, live client.Reader, pods []*corev1.Po
 		node := &corev1.Node{}
 		err := cache.Get(ctx, client.ObjectKey{Name: name}, node)
 		if apierrors.IsNotFound(err) {
-			// Pods of a deleted Node are force deleted, so a stale cache is not enough.
+			// Confirm with the API server, because the Pods of a deleted Node are force deleted, and the cache may be
+			// stale.
 			err = live.Get(ctx, client.ObjectKey{Name: name}, node)
 		}
 		switch {

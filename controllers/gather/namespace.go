@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Namespace returns the metadata of a Namespace; empty metadata when the Namespace is not in the cache.
+// Namespace returns a Namespace's metadata, which is empty if the Namespace is not in the cache.
 func Namespace(ctx context.Context, cache client.Reader, name string) (*metav1.PartialObjectMetadata, error) {
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))

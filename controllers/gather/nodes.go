@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// indexMayGoAway finds the few Nodes that may go away, so that a plan need not look up the Node of each Pod.
+// indexDisrupted is the name of the index of Nodes that have a termination notice, are shutting down or are
+// unreachable. There are few such Nodes, so the index saves looking up the Node of each Pod.
 const indexMayGoAway = "gangway.mayGoAway"
 
 func mayGoAway(obj client.Object) []string {
@@ -22,8 +23,8 @@ func mayGoAway(obj client.Object) []string {
 	return nil
 }
 
-// addNodesThatMayGoAway adds only Nodes with Pods of the snapshot. If such a Node is unreachable, it adds all Nodes of the
-// cluster, which show whether the network may be at fault.
+// addDisruptedNodes adds the disrupted Nodes that run any of the snapshot's Pods. If one of those Nodes is unreachable,
+// it adds all of the cluster's Nodes, so that the planner can tell whether the network may be the cause.
 func (g *ModelServings) addNodesThatMayGoAway(ctx context.Context, s *state.Snapshot) error {
 	if len(s.Pods) == 0 {
 		return nil

@@ -18,11 +18,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// nodesPerPage bounds the memory for whole Nodes. The first page usually has a node that matches.
+// nodesPerPage is the page size for listing Nodes, which bounds the memory used by complete Node objects. The first
+// page usually contains a suitable Node.
 const nodesPerPage = 50
 
-// addOtherNodes adds a node to which each failing Pod could move. It asks the API server, because moves are rare, and the labels
-// of all nodes would make the cache large.
+// addOtherNodes adds, for each failing Pod that may soon be moved, a Node to which it could move, if there is one. It
+// queries the API server, because moves are rare, and keeping the labels of all Nodes would make the cache large.
 func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) error {
 	searchedInVain := sets.New[string]()
 	for _, pod := range podsThatMayMove(s) {

@@ -15,7 +15,8 @@ import (
 
 // owned returns the objects of a kind that ms controls.
 func owned[T client.Object](ctx context.Context, g *ModelServings, ms *workloadv1alpha1.ModelServing, kind T, list client.ObjectList) ([]T, error) {
-	// List copies each struct even without a deep copy, which takes longer than the plan.
+	// Read the informer's index directly if possible. Even without a deep copy, List copies each struct, which takes
+	// longer than computing the plan.
 	if indexer := indexerOf(ctx, g.Cache, kind); indexer != nil {
 		items, err := indexer.ByIndex("field:"+IndexOwner, ms.Namespace+"/"+string(ms.UID))
 		if err != nil {
@@ -33,7 +34,8 @@ func owned[T client.Object](ctx context.Context, g *ModelServings, ms *workloadv
 	return typed[T](items), nil
 }
 
-// indexerOf returns nil unless the reader has one synced informer for a kind. A cache for some namespaces has several.
+// indexerOf returns the indexer of the reader's informer for a kind, or nil unless there is exactly one such informer
+// and it has synced. A cache that is limited to certain namespaces has several informers per kind.
 func indexerOf(ctx context.Context, reader client.Reader, kind client.Object) toolscache.Indexer {
 	informers, ok := reader.(cache.Informers)
 	if !ok {

@@ -20,10 +20,10 @@ import (
 
 // Routes gathers the objects that determine the route of a ModelServing or VLLMService.
 type Routes struct {
-	// Cache is the manager's cache, with the indexes of IndexRoutes.
+	// Cache is the manager's cache. It must have the indexes that IndexRoutes registers.
 	Cache client.Reader
-	// Live reads from the API server. It is used for a wanted object that is not in the cache: the cache
-	// holds only objects with Gangway's label, and another object can have the name.
+	// Live reads from the API server. It is used when a desired object is not in the cache, because the cache holds
+	// only objects with Gangway's label, and an unlabelled object may already have the name.
 	Live client.Reader
 	// Watched reports whether the cache holds the objects of a namespace.
 	Watched func(namespace string) bool
@@ -31,12 +31,12 @@ type Routes struct {
 	Installed func(context.Context) (bool, error)
 }
 
-// ForModelServing gathers the input for the route of ms.
+// ForModelServing gathers the objects needed to plan the HTTPRoute of ms.
 func (g *Routes) ForModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (route.Input, error) {
 	return g.observe(ctx, route.ForModelServing(ms))
 }
 
-// ForVLLMService gathers the input for the route of v.
+// ForVLLMService gathers the objects needed to plan the HTTPRoute of v.
 func (g *Routes) ForVLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMService) (route.Input, error) {
 	return g.observe(ctx, route.ForVLLMService(v))
 }
@@ -85,8 +85,8 @@ func (g *Routes) observe(ctx context.Context, in route.Input) (route.Input, erro
 	return in, nil
 }
 
-// liveIf returns the live reader when an object is wanted. When it is only to be deleted, the cache is
-// enough: an object that appears in it later triggers another pass.
+// liveIf returns the live reader if an object should exist, and nil otherwise. The cache is enough for an object that
+// would only be deleted, because its later arrival in the cache triggers another reconcile.
 func (g *Routes) liveIf(wanted bool) client.Reader {
 	if wanted {
 		return g.Live
@@ -94,8 +94,8 @@ func (g *Routes) liveIf(wanted bool) client.Reader {
 	return nil
 }
 
-// observed reads an object from the cache or, when it is not there, from live. It returns nil when there
-// is none.
+// observed reads an object from the cache, and falls back to live, unless live is nil. It returns nil if the object is
+// not found.
 func observed[T client.Object](ctx context.Context, cache, live client.Reader, key client.ObjectKey, into T) (T, error) {
 	var none T
 	if !namecheck.CanExist(key) {
@@ -122,7 +122,7 @@ func (g *Routes) namespaceLabels(ctx context.Context, name string) (map[string]s
 	return ns.Labels, nil
 }
 
-// controllerName returns "" when the GatewayClass does not exist.
+// controllerName returns the controller name in the Gateway's GatewayClass, or "" if the class does not exist.
 func (g *Routes) controllerName(ctx context.Context, gateway *gatewayv1.Gateway) (gatewayv1.GatewayController, error) {
 	class := &gatewayv1.GatewayClass{}
 	name := string(gateway.Spec.GatewayClassName)
@@ -133,8 +133,8 @@ func (g *Routes) controllerName(ctx context.Context, gateway *gatewayv1.Gateway)
 	return class.Spec.ControllerName, nil
 }
 
-// claims returns the claims of other objects to hosts that overlap on the same listener. Terminating objects claim
-// nothing.
+// claims returns the hostname claims of other models that overlap with this model's hostname on the same listener.
+// Terminating models are excluded.
 func (g *Routes) claims(ctx context.Context, in route.Input) ([]route.Claim, error) {
 	objects, err := hostindex.List(ctx, g.Cache, IndexClaim, in.Ref.ClaimKey())
 	if err != nil {

@@ -14,12 +14,12 @@ import (
 )
 
 const (
-	// IndexGateway finds ModelServings and VLLMServices by the GatewayKey of their gatewayRef.
+	// IndexGateway is the name of the index of ModelServings and VLLMServices by the GatewayKey of their gatewayRef.
 	IndexGateway = "gangway.gatewayRef"
-	// IndexClaim finds ModelServings and VLLMServices by the ClaimKey of their gatewayRef: listener and host. Package
-	// hostindex also finds those whose hosts overlap.
+	// IndexClaim is the name of the index of ModelServings and VLLMServices by the listener and hostname that their
+	// gatewayRef claims (its ClaimKey). Package hostindex also uses it to find models with overlapping hostnames.
 	IndexClaim = "gangway.hostClaim"
-	// IndexPVC finds the models of a namespace by the PersistentVolumeClaims of their storage and weights.
+	// IndexPVC is the name of the index of models by the PersistentVolumeClaims that they use for storage and weights.
 	IndexPVC = "gangway.pvc"
 )
 
@@ -62,7 +62,7 @@ func volumeClaimsOf(obj client.Object) (claims []string) {
 	return claims
 }
 
-// Ref returns the gatewayRef of a ModelServing or VLLMService with its defaults; nil when it has none.
+// Ref returns the gatewayRef of a ModelServing or VLLMService with defaults applied, or nil if it has none.
 func Ref(obj client.Object) *route.Ref {
 	in, _ := route.For(obj)
 	return in.Ref

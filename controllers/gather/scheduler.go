@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gangs returns the gangs of a model, of all schedulers that are installed. s must already have the Pods.
+// gangs returns the model's gang objects, such as PodGroups, for all installed schedulers. s must already contain the
+// Pods.
 func (g *ModelServings) gangs(ctx context.Context, s *state.Snapshot) (all []gang.Object, err error) {
 	for _, api := range schedulers.ServedAPIs(gang.Support(s.Gang)) {
 		var found []gang.Object
@@ -34,8 +35,9 @@ func (g *ModelServings) gangs(ctx context.Context, s *state.Snapshot) (all []gan
 	return all, nil
 }
 
-// quotaGangs returns the model's gangs that hold quota. They have no controller, so it finds them by the model's label. A new gang
-// does not have that label yet, and is found by the name in its Pods.
+// quotaGangs returns the model's gangs that hold quota, such as Kueue Workloads. They have no controller reference, so
+// they are found by the model's label. A new gang does not have that label yet, and is found through the gang name on
+// its Pods.
 func (g *ModelServings) quotaGangs(ctx context.Context, s *state.Snapshot, api gang.API) ([]gang.Object, error) {
 	ms, list := s.ModelServing, api.NewGangList()
 	if err := g.list(ctx, ms, ownerindex.OrphansOf(ms.Name), list); err != nil {
@@ -66,19 +68,20 @@ func (g *ModelServings) quotaGangs(ctx context.Context, s *state.Snapshot, api g
 	return gangs, nil
 }
 
-// isOfPods reports whether one of the Pods owns a gang. Another job could have an object with the same name.
+// isOfPods reports whether one of the Pods owns the gang o. The name alone is not enough, because another workload
+// could have a gang with the same name.
 func isOfPods(o gang.Object, pods []*corev1.Pod) bool {
 	return slices.ContainsFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
 		return ref.Kind == "Pod" && slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Name == ref.Name })
 	})
 }
 
-// addScheduler observes Volcano, if the spec uses it.
+// addScheduler adds the state of Volcano's queue and configuration to the snapshot, if the model uses Volcano.
 func (g *ModelServings) addScheduler(ctx context.Context, s *state.Snapshot) (err error) {
 	support := gang.Support(s.Gang)
 	set, hasSet := support.Scheduler.(*schedulers.Set)
 	if hasSet {
-		support.Scheduler = nil // It was made before the queue of the namespace was known.
+		support.Scheduler = nil // Discard the scheduler, which was built before the namespace's queue was known.
 	}
 	if volcano.Enabled(s.ModelServing, support) {
 		get := g.Scheduler

@@ -19,8 +19,8 @@ var (
 	managed              = labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedByGangway})
 )
 
-// Selector returns which objects of a kind the cache holds: those with Gangway's labels. For a kind that other clients
-// create, such as Gateways, it selects all.
+// Selector returns the label selector that the cache uses for obj's kind. For the kinds that Gangway creates, it
+// selects objects with Gangway's labels. For kinds that other clients create, such as Gateways, it selects everything.
 func Selector(obj runtime.Object) labels.Selector {
 	// A gang that holds quota is created by its scheduler, without Gangway's labels.
 	if schedulers.IsGang(obj) && !schedulers.HoldsQuota(obj) {
@@ -39,7 +39,7 @@ func Selector(obj runtime.Object) labels.Selector {
 	return labels.Everything()
 }
 
-// HasLabel selects the objects that have a label.
+// HasLabel returns a selector for the objects that have the label, with any value.
 func HasLabel(label string) labels.Selector {
 	r, err := labels.NewRequirement(label, selection.Exists, nil)
 	if err != nil {

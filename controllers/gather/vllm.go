@@ -15,17 +15,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// VLLMServices gathers Snapshots of VLLMServices.
+// VLLMServices gathers the snapshots from which VLLMServices are planned.
 type VLLMServices struct {
-	// Cache and Live are those of Routes.
+	// Cache is the manager's cache, and Live reads directly from the API server, as in Routes.
 	Cache, Live client.Reader
 	// Pods is a cache of the Pods of VLLMServices.
 	Pods client.Reader
 	// Monitors reports whether ServiceMonitors are served.
 	Monitors func(context.Context) (bool, error)
-	// Routes gathers the route and the Service.
+	// Routes gathers the model's Service and the objects needed to plan its HTTPRoute.
 	Routes *Routes
-	// Downloads reads the Jobs that download weights, and their Pods. Default: Live.
+	// Downloads reads the Jobs that download weights, and their Pods. If it is nil, Live is used.
 	Downloads client.Reader
 }
 

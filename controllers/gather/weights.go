@@ -18,21 +18,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-// logReader is a reader of downloads that also knows their progress.
+// logReader is an optional interface of the Downloads reader. It returns the tail of a download's log, which shows the
+// progress.
 type logReader interface {
 	LogTail(ctx context.Context, pod *corev1.Pod) string
 }
 
-// weightsReader reads the download of a model. downloads may be nil.
+// weightsReader reads the state of a model's weights download. If downloads is nil, the Jobs are read through live.
 type weightsReader struct{ cache, live, downloads client.Reader }
 
-// weightsStatus is what the status of either kind of model says about its weights.
+// weightsStatus holds the parts of a ModelServing's or VLLMService's status that describe its weights.
 type weightsStatus struct {
 	records    []workloadv1alpha1.WeightsStatus
 	conditions []metav1.Condition
 }
 
-// mayNeedJob is false for a model that is at rest without a Job.
+// mayNeedJob reports whether the model may need a new download Job. It returns false if the weights are ready for this
+// generation, and either are not stored on a PersistentVolumeClaim or had their finished Job deleted by Gangway.
 func (s weightsStatus) mayNeedJob(generation int64) bool {
 	c := meta.FindStatusCondition(s.conditions, workloadv1alpha1.ConditionWeightsReady)
 	if c == nil || c.Status != metav1.ConditionTrue || c.ObservedGeneration != generation || len(s.records) == 0 {
@@ -41,8 +43,9 @@ func (s weightsStatus) mayNeedJob(generation int64) bool {
 	return s.records[0].ClaimName != "" && !s.records[0].JobRemoved
 }
 
-// read costs nothing for a model that never had weights. A missing permission is no error, because the model must
-// still scale and recover.
+// read returns the observed state of a model's weights download. It reads nothing for a model that has never had
+// weights. A missing permission is recorded in the result instead of returned as an error, because the model must still
+// scale and recover.
 func (r weightsReader) read(ctx context.Context, model client.Object, spec *workloadv1alpha1.WeightsSpec, status weightsStatus, pods []*corev1.Pod) (weightsjob.Observed, error) {
 	if spec == nil && len(status.records) == 0 {
 		return weightsjob.Observed{}, nil
@@ -66,7 +69,8 @@ func (r weightsReader) read(ctx context.Context, model client.Object, spec *work
 	return o, err
 }
 
-// readJobs returns the model's own Job and, if it may have any, those of its nodes, each with its Pod.
+// readJobs returns the model's main download Job and, if withNodes is true, its per-node download Jobs. Each Job comes
+// with its newest Pod.
 func readJobs(ctx context.Context, from client.Reader, model client.Object, withNodes bool) (o weightsjob.Observed, err error) {
 	ofModel := []client.ListOption{client.InNamespace(model.GetNamespace()), client.MatchingLabels{weightsjob.Label: model.GetName()}}
 	var jobs batchv1.JobList
@@ -108,7 +112,8 @@ func newestPodOf(job *batchv1.Job, pods []*corev1.Pod) (newest *corev1.Pod) {
 	return newest
 }
 
-// readLogs asks for one log of each kind, because each kubelet that does not answer delays the pass.
+// readLogs adds download logs to o. It reads at most one log each for the main Job, the per-node Jobs and the model's
+// Pods, because every unresponsive kubelet delays the reconcile.
 func readLogs(ctx context.Context, logs logReader, o *weightsjob.Observed, pods []*corev1.Pod) {
 	if o.JobPod != nil {
 		o.Log = logs.LogTail(ctx, o.JobPod)

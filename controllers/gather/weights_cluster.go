@@ -16,16 +16,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// maxNodesWithPods limits the requests for one Job. On further nodes, the Job does not know whether GPUs are free.
+// maxNodesWithPods is the maximum number of nodes whose Pods are listed to place one download Job, which limits the API
+// requests. For any further node, it is unknown whether GPUs are free.
 const maxNodesWithPods = 32
 
-// quotaReader is a reader of downloads that also watches quotas.
+// quotaReader is an optional interface of the Downloads reader. It reports whether a namespace has reached its quota of
+// Jobs or Pods.
 type quotaReader interface {
 	IsQuotaFull(ctx context.Context, namespace string) bool
 }
 
-// addCluster reads what a download needs only before it starts: the nodes for its Job, or why that Job is late. The plan
-// can do without any of it, so an error is only logged.
+// addCluster adds the cluster state that affects a download Job: the candidate nodes before the Job exists, and
+// afterwards whether the quota is full and why the Job is slow to start. The planner can do without all of this, so
+// errors are only logged.
 func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, namespace string, mayNeedJob bool) {
 	if o.Job == nil {
 		r.addNodes(ctx, o, spec, namespace, mayNeedJob)
@@ -53,7 +56,7 @@ func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spe
 	switch {
 	case weightsjob.BindsToANode(o.Claim):
 		budget, namespace = maxNodesWithPods, metav1.NamespaceAll
-	case mayNeedJob && (spec.ClaimName == "" || weightsjob.IsShared(o.Claim)): // It does not matter which GPUs are free.
+	case mayNeedJob && (spec.ClaimName == "" || weightsjob.IsShared(o.Claim)): // The nodes are needed, but it does not matter which GPUs are free.
 	default:
 		return
 	}
@@ -65,7 +68,7 @@ func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spe
 	o.PerNode.DRA = dra
 }
 
-// readNodes also reads the Pods of as many nodes with GPUs as the budget allows.
+// readNodes returns all Nodes. For up to budget Nodes with GPUs, it also reads the Pods that run on them.
 func (r weightsReader) readNodes(ctx context.Context, dra *capacity.DRA, budget int) (nodes []weightsjob.Node) {
 	var all corev1.NodeList
 	r.list(ctx, &all, fromWatchCache())
@@ -82,7 +85,7 @@ func (r weightsReader) readNodes(ctx context.Context, dra *capacity.DRA, budget 
 	return nodes
 }
 
-// lastWarning returns the message of the latest warning among the Events of an object, or "".
+// lastWarning returns the message of the latest Warning Event about an object, or "" if there is none.
 func (r weightsReader) lastWarning(ctx context.Context, about client.Object) string {
 	var events corev1.EventList
 	r.list(ctx, &events, client.InNamespace(about.GetNamespace()),

@@ -9,46 +9,46 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// Presented was renamed.
+// Presented is the former name of SetCertificateExpiry.
 //
 // Deprecated: Use [SetCertificateExpiry].
 func Presented(notAfter time.Time) { SetCertificateExpiry(notAfter) }
 
-// Wrote was renamed.
+// Wrote is the former name of RecordWrite.
 //
 // Deprecated: Use [RecordWrite].
 func Wrote(a action.Action, kind string) { RecordWrite(a, kind) }
 
-// Failed was renamed.
+// Failed is the former name of RecordWriteFailure.
 //
 // Deprecated: Use [RecordWriteFailure].
 func Failed(f action.Fault, kind string) { RecordWriteFailure(f, kind) }
 
-// Planned was renamed.
+// Planned is the former name of ObservePlan.
 //
 // Deprecated: Use [ObservePlan].
 func Planned(controller string, took time.Duration) { ObservePlan(controller, took) }
 
-// Passed was renamed.
+// Passed is the former name of ObservePass.
 //
 // Deprecated: Use [ObservePass].
 func Passed(controller string, took time.Duration) { ObservePass(controller, took) }
 
-// Report was renamed.
+// Report is the former name of ReportStatus.
 //
 // Deprecated: Use [ReportStatus].
 func Report(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.ModelServingStatus) {
 	ReportStatus(ms, status)
 }
 
-// Recovered was renamed.
+// Recovered is the former name of RecordRecoveries.
 //
 // Deprecated: Use [RecordRecoveries].
 func Recovered(ms *workloadv1alpha1.ModelServing, before, after []workloadv1alpha1.RecoveryStatus) {
 	RecordRecoveries(ms, before, after)
 }
 
-// Forget was renamed.
+// Forget is the former name of DeleteModelServing.
 //
 // Deprecated: Use [DeleteModelServing].
 func Forget(name types.NamespacedName) { DeleteModelServing(name) }

@@ -13,5 +13,6 @@ var injections = prometheus.NewCounterVec(prometheus.CounterOpts{
 
 func init() { crmetrics.Registry.MustRegister(injections) }
 
-// RecordInjection counts a created Pod that was meant for the Pod webhook.
+// RecordInjection counts a created Pod whose scheduling fields the Pod webhook was supposed to inject. result says
+// whether the webhook did so.
 func RecordInjection(result string) { injections.WithLabelValues(result).Inc() }

@@ -1,5 +1,5 @@
-// Package metrics holds the metrics of Gangway's controllers. The number of series is bounded by the
-// number of ModelServings and by constants; the series of a ModelServing are deleted with it.
+// Package metrics defines the Prometheus metrics of Gangway's controllers. The number of series is bounded by the
+// number of ModelServings and by constants. A ModelServing's series are deleted with it.
 package metrics
 
 import (
@@ -101,7 +101,7 @@ var (
 func init() {
 	crmetrics.Registry.MustRegister(groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress,
 		revisionFails, gangPendingSince, drainingRequests, drainTimeouts, recoveries, writes, writeFailures, planDuration, passDuration)
-	// increase() does not count the first recovery of a series that starts with it.
+	// Start the counters at 0, because increase() misses the first recovery if the series starts with it.
 	for _, policy := range []workloadv1alpha1.RecoveryPolicy{workloadv1alpha1.RecoverRole, workloadv1alpha1.RecoverServingGroup} {
 		recoveries.WithLabelValues(string(policy))
 	}
@@ -127,12 +127,12 @@ func ObservePlan(controller string, took time.Duration) {
 	planDuration.WithLabelValues(controller).Observe(took.Seconds())
 }
 
-// ObservePass records how long a pass of a controller took.
+// ObservePass records how long one reconcile took.
 func ObservePass(controller string, took time.Duration) {
 	passDuration.WithLabelValues(controller).Observe(took.Seconds())
 }
 
-// ReportStatus sets the series of a ModelServing from its status.
+// ReportStatus updates a ModelServing's metrics from its spec and status.
 func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.ModelServingStatus) {
 	values := []string{ms.Namespace, ms.Name}
 	desired := int32(1)
@@ -140,7 +140,7 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 		desired = *ms.Spec.Replicas
 	}
 	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionAsleep) {
-		desired = 0 // Alerts must not take it for an outage.
+		desired = 0 // Alerts must not mistake a model that is scaled to zero for an outage.
 	}
 	groupsDesired.WithLabelValues(values...).Set(float64(desired))
 	groupsWanted.WithLabelValues(values...).Set(float64(desired))
@@ -153,10 +153,11 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 		open += float64(o.Count)
 	}
 	drainingRequests.WithLabelValues(values...).Set(open)
-	drainTimeouts.WithLabelValues(values...) // So that increase() counts the first one.
+	drainTimeouts.WithLabelValues(values...) // Start the counter at 0, so that increase() counts the first timeout.
 
 	rolling := 0.0
-	// Alerts must not take a long download for a stalled rollout. One that has failed does count.
+	// Alerts must not mistake a long weights download for a stalled rollout. A rollout whose download has failed still
+	// counts as in progress.
 	update := meta.FindStatusCondition(status.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
 	if update != nil && update.Status == metav1.ConditionTrue && update.Reason != workloadv1alpha1.ReasonWeightsPending {
 		rolling = 1
@@ -177,7 +178,8 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 	}
 }
 
-// RecordRecoveries counts the recoveries that are new in a status.
+// RecordRecoveries counts the recoveries of failed ServingGroups and role replicas that after records and before does
+// not.
 func RecordRecoveries(ms *workloadv1alpha1.ModelServing, before, after []workloadv1alpha1.RecoveryStatus) {
 	type unit struct{ group, roleID string }
 	known := make(map[unit]workloadv1alpha1.RecoveryStatus, len(before))
@@ -192,7 +194,7 @@ func RecordRecoveries(ms *workloadv1alpha1.ModelServing, before, after []workloa
 	}
 }
 
-// DeleteModelServing deletes the series of a ModelServing.
+// DeleteModelServing deletes a ModelServing's metric series.
 func DeleteModelServing(name types.NamespacedName) {
 	for _, gauge := range []*prometheus.GaugeVec{
 		groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, revisionFails, gangPendingSince, drainingRequests,
@@ -206,7 +208,8 @@ func isPending(gangReason string) bool {
 	return gangReason == workloadv1alpha1.ReasonGangPending || gangReason == workloadv1alpha1.ReasonWaitingForQuota
 }
 
-// waitsForQueue reports whether Pods or a rollout wait for a queue. A closed queue alone leaves a model Ready.
+// waitsForQueue reports whether the model's Pods or its rollout are waiting for a missing, closed or unavailable queue.
+// It checks the Ready condition, because a model that does not need new Pods stays Ready even if its queue is closed.
 func waitsForQueue(status *workloadv1alpha1.ModelServingStatus) bool {
 	ready := meta.FindStatusCondition(status.Conditions, workloadv1alpha1.ConditionReady)
 	reasons := []string{workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, workloadv1alpha1.ReasonKueueUnavailable}

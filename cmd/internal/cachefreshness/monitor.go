@@ -1,11 +1,11 @@
-// Package cachefreshness tells a replica whether its caches still follow the API server.
+// Package cachefreshness tells a replica whether its informer caches are still in sync with the API server.
 //
-// An informer hides the loss of the API server: it retries for ever, and answers from what it last saw. Its watch proves
-// nothing either, because a cut network looks like a cluster in which nothing changes. So a Monitor asks the API server
-// every few seconds, with the connection and the credentials of the informers.
+// An informer hides the loss of the API server, because it retries forever and keeps serving what it last saw. An open
+// watch proves nothing either, because a network partition looks like a cluster in which nothing changes. A Monitor
+// therefore probes the API server every few seconds, using the same connection and credentials as the informers.
 //
-// A replica is stale when these probes have failed for a while. It is fresh again when they succeed and it has caught
-// up with the changes that it has missed.
+// A replica is stale once these probes have failed for a while. It is fresh again when they succeed and it has caught
+// up with the changes that it missed.
 package cachefreshness
 
 import (
@@ -20,61 +20,68 @@ import (
 const (
 	probeInterval = 2 * time.Second
 	probeTimeout  = 10 * time.Second
-	// staleAfter is long enough for a restart of an API server, or for a change to another one.
+	// staleAfter is how long a replica can go without a successful probe before it is stale. It is long enough for an
+	// API server to restart, or for a failover to another API server.
 	staleAfter = 20 * time.Second
-	// probesInARow must agree before the state changes. One failure can mean that this process was suspended.
+	// probesInARow is how many consecutive probes must agree before the replica becomes stale or fresh. A single
+	// failure may only mean that this process was suspended.
 	probesInARow = 2
-	// promptAnswer is how fast answers must be to end staleness. The gap to probeTimeout keeps a slow API server from
-	// changing the state back and forth.
+	// fastResponse is how quickly the API server must respond to probes for a stale replica to become fresh. It is well
+	// below probeTimeout, so that a slow API server does not make the state flap.
 	promptAnswer = probeTimeout / 2
-	// catchUpLimit is how long a replica waits to catch up while the API server answers. What takes longer has another
-	// cause, such as a deleted CRD. That affects all replicas alike, and must not take them all out of service.
+	// catchUpLimit is the longest that a replica waits to catch up while the API server is responding. A longer delay
+	// has another cause, such as a deleted CRD, which affects all replicas alike and must not take them all out of
+	// service.
 	catchUpLimit = 30 * time.Second
-	// confirmInterval is how often Confirm looks whether it can return.
+	// confirmInterval is how often Confirm checks whether it can return.
 	confirmInterval = 10 * time.Millisecond
 )
 
-// Monitor knows whether a replica is stale. It is a Runnable of a manager.
+// Monitor probes the API server to detect when this replica's caches are stale. It implements manager.Runnable.
 type Monitor struct {
-	// PendingSince is optional, for a program that derives something from its caches. It returns the time of the oldest
-	// change that the program has not processed, or zero. Set it before Start.
+	// PendingSince returns the time of the oldest change that the program has not processed yet, or the zero time. It
+	// is optional, and meant for programs that derive state from their caches. Set it before Start.
 	PendingSince func() time.Time
 
 	log     logr.Logger
 	probe   func(context.Context) error
 	watches watches
-	// probeNow has room for one request.
+	// probeNow triggers an immediate probe. It buffers one signal.
 	probeNow chan struct{}
 
 	mu sync.Mutex
-	// lastContact is when the last successful probe was sent, and reachableSince when the last failure ended.
+	// lastContact is when the last successful probe was sent, and reachableSince is when the last failed probe ended.
 	lastContact, reachableSince time.Time
-	// failures and promptAnswers count the latest probes in a row.
+	// failures counts the latest consecutive failed probes, and fastResponses counts the latest consecutive probes that
+	// succeeded quickly.
 	failures, promptAnswers int
-	// fresh ends when the replica becomes stale. staleSince is then its last contact before.
+	// fresh is cancelled when the replica becomes stale. staleSince is then the time of the last contact with the API
+	// server.
 	fresh      context.Context
 	endFresh   context.CancelCauseFunc
 	staleSince time.Time
 }
 
-// New returns the Monitor of a fresh replica. It needs a manager whose configuration has its Transport.
+// New returns a Monitor that initially considers the replica fresh. The manager's rest.Config must be wrapped with the
+// Monitor's Transport.
 func New(log logr.Logger) *Monitor {
 	m := &Monitor{log: log, probeNow: make(chan struct{}, 1), lastContact: time.Now()}
 	m.fresh, m.endFresh = context.WithCancelCause(context.Background())
 	return m
 }
 
-// WhileFresh returns a context that ends when the replica becomes stale. That of a stale replica has already ended.
+// WhileFresh returns a context that is cancelled when the replica becomes stale. If the replica is already stale, the
+// context is already cancelled.
 func (m *Monitor) WhileFresh() context.Context {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.fresh
 }
 
-// Err returns why the replica is stale, or nil.
+// Err returns the reason why the replica is stale, or nil if it is fresh.
 func (m *Monitor) Err() error { return context.Cause(m.WhileFresh()) }
 
-// StaleSeconds returns for how long a stale replica may have missed changes, and 0 for a fresh one.
+// StaleSeconds returns how long a stale replica may have been missing changes, or 0 if the replica is fresh.
 func (m *Monitor) StaleSeconds() float64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -84,8 +91,9 @@ func (m *Monitor) StaleSeconds() float64 {
 	return time.Since(m.staleSince).Seconds()
 }
 
-// Confirm waits until the API server has answered a new probe, and the replica has caught up. It is for callers that
-// cannot accept the time that it takes to notice a loss. The only error is the cause for which ctx has ended.
+// Confirm waits until the API server has responded to a new probe and the replica has caught up. It is meant for
+// callers that cannot tolerate the usual delay in detecting an outage. It fails only if ctx is cancelled, and then
+// returns the cause.
 func (m *Monitor) Confirm(ctx context.Context) error {
 	asked := time.Now()
 	select {
@@ -108,7 +116,7 @@ func (m *Monitor) isConfirmed(asked time.Time) bool {
 	return m.failures == 0 && !m.lastContact.Before(asked) && m.hasCaughtUp(asked)
 }
 
-// NeedLeaderElection returns false: every replica has caches of its own.
+// NeedLeaderElection returns false, because every replica has its own caches.
 func (m *Monitor) NeedLeaderElection() bool { return false }
 
 // Start probes the API server until ctx ends.
@@ -160,14 +168,16 @@ func (m *Monitor) recordAnswer(sent time.Time) {
 	if m.fresh.Err() == nil || m.promptAnswers < probesInARow {
 		return
 	}
-	// In a busy cluster, some change is always being processed. Only those from before the previous answer count.
+	// In a busy cluster, some change is always being processed, so consider only the changes from before the previous
+	// successful probe.
 	if m.hasCaughtUp(previousContact) {
 		m.fresh, m.endFresh = context.WithCancelCause(context.Background())
 		m.log.Info("This replica has caught up with the API server", "staleFor", time.Since(m.staleSince).Round(time.Second).String())
 	}
 }
 
-// hasCaughtUp reports whether the watches and the program are done with all that happened up to a time. m.mu is held.
+// hasCaughtUp reports whether the watches and the program have processed everything that happened until upTo. It
+// ignores a backlog that has outlasted catchUpLimit. The caller must hold m.mu.
 func (m *Monitor) hasCaughtUp(upTo time.Time) bool {
 	backlog := m.watches.interruptions()
 	if m.PendingSince != nil {

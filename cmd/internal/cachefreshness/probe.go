@@ -10,7 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// SetupWithManager lets the Monitor probe the API server of a manager, which must be permitted to list namespaces.
+// SetupWithManager adds the Monitor to mgr, and makes it probe that manager's API server. The manager needs permission
+// to list namespaces.
 func (m *Monitor) SetupWithManager(mgr manager.Manager) error {
 	server, _, err := rest.DefaultServerUrlFor(mgr.GetConfig())
 	if err != nil {
@@ -22,7 +23,8 @@ func (m *Monitor) SetupWithManager(mgr manager.Manager) error {
 	return mgr.Add(m)
 }
 
-// probe sends one request. A typed client would repeat it after status 429, until it looks like a timeout.
+// probe sends a single request to the API server. It uses a plain HTTP client, because a typed client would keep
+// retrying after status 429, until the failure looks like a timeout.
 func probe(ctx context.Context, client *http.Client, url string) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	if err != nil {
@@ -33,7 +35,8 @@ func probe(ctx context.Context, client *http.Client, url string) error {
 		return err
 	}
 	defer response.Body.Close()
-	// An overloaded API server refuses new requests, but still serves the open watches.
+	// Status 429 counts as a success, because an overloaded API server rejects new requests but still serves the open
+	// watches.
 	if response.StatusCode != http.StatusOK && response.StatusCode != http.StatusTooManyRequests {
 		return fmt.Errorf("a request to list namespaces got the status %s", response.Status)
 	}

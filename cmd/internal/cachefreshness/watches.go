@@ -11,14 +11,15 @@ import (
 )
 
 const (
-	// replayTime is how long a resumed watch must stay open to count. The API server first sends what the informer has
-	// missed, or ends the watch if it no longer has that.
+	// replayTime is how long a resumed watch must stay open before it counts as working. The API server first sends the
+	// events that the informer missed, or closes the watch if it no longer has them.
 	replayTime = time.Second
-	// releaseInterval is how often a failed watch looks whether the API server is back.
+	// releaseInterval is how often a failed watch request checks whether the API server is reachable again.
 	releaseInterval = 200 * time.Millisecond
 )
 
-// Transport lets the Monitor see the watches of all informers. Pass it to Wrap of the manager's rest.Config.
+// Transport wraps next so that the Monitor can observe the informers' watch requests. Pass it to the Wrap method of the
+// manager's rest.Config.
 func (m *Monitor) Transport(next http.RoundTripper) http.RoundTripper { return transport{m, next} }
 
 type transport struct {
@@ -26,7 +27,7 @@ type transport struct {
 	next    http.RoundTripper
 }
 
-// WrappedRoundTripper lets client-go close idle connections.
+// WrappedRoundTripper returns the underlying transport, so that client-go can close idle connections.
 func (t transport) WrappedRoundTripper() http.RoundTripper { return t.next }
 
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -35,8 +36,8 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 		return response, err
 	}
 	if err != nil || response.StatusCode != http.StatusOK {
-		// An informer doubles its pause after each failure, up to a minute, and would stay behind for that long after an
-		// outage. So it learns of the failure only when another attempt can succeed, or when it stops.
+		// An informer doubles its backoff after each failure, up to a minute, and would lag that long after an outage.
+		// So delay reporting the failure until another attempt can succeed, or until the informer stops.
 		_ = wait.PollUntilContextCancel(r.Context(), releaseInterval, true, func(context.Context) (bool, error) {
 			return t.monitor.isReachable(), nil
 		})
@@ -46,7 +47,8 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return response, nil
 }
 
-// watchBody reports the end of a watch. client-go closes the body however the watch has ended.
+// watchBody wraps the response body of a watch, and calls ended when the body is closed. client-go closes the body no
+// matter how the watch ends.
 type watchBody struct {
 	io.ReadCloser
 	ended func()
@@ -57,20 +59,22 @@ func (b watchBody) Close() error {
 	return b.ReadCloser.Close()
 }
 
-// watches knows which of the running informers may have missed changes.
+// watches tracks the watch of each running informer, to tell which informers may have missed changes.
 type watches struct {
 	mu         sync.Mutex
 	byInformer map[informer]*watch
 }
 
-// informer is what the requests of one informer have in common: their resource, and the end of their context.
+// informer identifies an informer by what all of its requests have in common: the resource's URL path and the context's
+// Done channel.
 type informer struct {
 	path    string
 	stopped <-chan struct{}
 }
 
 type watch struct {
-	// opened is zero while the informer has no watch. interrupted is when its last working watch ended, or zero.
+	// opened is when the informer's current watch was opened, or zero if it has none. interrupted is when its last
+	// working watch ended, or zero if none has ended.
 	opened, interrupted time.Time
 }
 
@@ -81,7 +85,7 @@ func (w *watch) isWorking() bool {
 	return !w.opened.IsZero() && time.Since(w.opened) >= replayTime
 }
 
-// open records that a request has opened a watch. The result records its end.
+// open records that r has opened a watch. Call the returned function when the watch ends.
 func (all *watches) open(r *http.Request) (ended func()) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -112,7 +116,7 @@ func (all *watches) forget(key informer) {
 	delete(all.byInformer, key)
 }
 
-// interruptions returns, for each informer without a working watch, since when it has had none.
+// interruptions returns the time at which each informer that currently lacks a working watch lost its last one.
 func (all *watches) interruptions() (since []time.Time) {
 	all.mu.Lock()
 	defer all.mu.Unlock()

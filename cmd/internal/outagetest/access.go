@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-// Access is the way of one client to the API server: a network and a token of its own, with all permissions.
+// Access connects one client to a test API server through its own Network and with its own cluster-admin token, so that
+// a test can disconnect just that client.
 type Access struct {
 	*Network
 	KubeConfig []byte
@@ -24,7 +25,8 @@ type Access struct {
 	account *corev1.ServiceAccount
 }
 
-// NewAccess returns an Access that works.
+// NewAccess creates a ServiceAccount, a token and a Network for server, and returns an Access whose KubeConfig is ready
+// to use.
 func NewAccess(t testing.TB, server *kubetest.APIServer) *Access {
 	t.Helper()
 	namespace := server.Namespace(t, nil)
@@ -54,7 +56,8 @@ func NewAccess(t testing.TB, server *kubetest.APIServer) *Access {
 	return a
 }
 
-// RevokeToken makes the token invalid for good. The API server remembers it for ten more seconds, and ends no open watch.
+// RevokeToken permanently invalidates the token by deleting its ServiceAccount. The API server keeps accepting the
+// token from its cache for ten more seconds, and does not close open watches.
 func (a *Access) RevokeToken() {
 	a.t.Helper()
 	a.must(a.server.Client.Delete(a.t.Context(), a.account))

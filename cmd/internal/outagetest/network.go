@@ -1,4 +1,4 @@
-// Package outagetest takes a real API server away from one of its clients.
+// Package outagetest lets tests simulate an API server outage by disconnecting one client from a real API server.
 package outagetest
 
 import (
@@ -13,18 +13,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-// Network forwards TCP connections. Like a Service, it chooses an endpoint only for a new connection.
+// Network is a TCP proxy that a test can interrupt. Like a Service, it chooses an endpoint only when a connection is
+// opened.
 type Network struct {
 	// Address is where clients connect.
 	Address string
 
 	endpoints      atomic.Pointer[[]string]
 	isCut, refuses atomic.Bool
-	// open has the connections of clients as keys.
+	// open is the set of open client connections.
 	open sync.Map
 }
 
-// StartNetwork forwards to an endpoint until the test ends.
+// StartNetwork starts a Network that forwards connections to endpoint until the test ends.
 func StartNetwork(t testing.TB, endpoint string) *Network {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -50,13 +51,13 @@ func StartNetwork(t testing.TB, endpoint string) *Network {
 	return n
 }
 
-// SetEndpoints lets each new connection go to a random one of the endpoints.
+// SetEndpoints replaces the endpoints. Each new connection goes to a randomly chosen endpoint.
 func (n *Network) SetEndpoints(endpoints ...string) { n.endpoints.Store(&endpoints) }
 
-// Cut lets nothing pass, and tells neither side, as a firewall that drops packets.
+// Cut stops all traffic without notifying either side, like a firewall that drops packets.
 func (n *Network) Cut() { n.isCut.Store(true) }
 
-// Refuse closes the open connections and all new ones.
+// Refuse closes the open connections, and closes new connections as soon as they arrive.
 func (n *Network) Refuse() {
 	n.refuses.Store(true)
 	for client := range n.open.Range {
@@ -64,7 +65,8 @@ func (n *Network) Refuse() {
 	}
 }
 
-// Restore ends Cut and Refuse. What a cut has held up arrives now, because TCP sends it again.
+// Restore undoes Cut and Refuse. Data that was sent during a Cut is then delivered, as it would be by TCP
+// retransmission.
 func (n *Network) Restore() {
 	n.isCut.Store(false)
 	n.refuses.Store(false)

@@ -31,7 +31,8 @@ import (
 type Namespace struct {
 	Templates []metav1.PartialObjectMetadata
 	Models    []workloadv1alpha1.ModelServing
-	// Revisions and Pods belong to the model in their label. After a restore, they have no owner reference yet.
+	// Revisions and Pods are attributed to the model named in their label, because they do not have owner references
+	// yet after a restore from a backup.
 	Revisions []appsv1.ControllerRevision
 	Pods      []corev1.Pod
 }
@@ -60,7 +61,7 @@ func Decide(ns Namespace) (changes []Change) {
 			changes = append(changes, Change{Template: template, Delete: true})
 			continue
 		}
-		// Without any owner, stale references stay in place so that the garbage collector deletes the template.
+		// If no owner remains, leave the stale references in place, so that the garbage collector deletes the template.
 		owners = addOwners(owners, template, users[template.Name], models)
 		if len(owners) > 0 && !reflect.DeepEqual(owners, template.OwnerReferences) {
 			changes = append(changes, Change{Template: template, Owners: owners})
@@ -69,7 +70,9 @@ func Decide(ns Namespace) (changes []Change) {
 	return changes
 }
 
-// isManaged excludes templates that belong to another tool, even if the label was copied to them.
+// isManaged reports whether the manager may change a template, which must have Gangway's label and not be terminating.
+// A template with an owner other than a ModelServing belongs to another tool and is excluded, even if the label was
+// copied to it.
 func isManaged(template *metav1.PartialObjectMetadata) bool {
 	isForeign := func(ref metav1.OwnerReference) bool {
 		kind := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind)
@@ -94,7 +97,8 @@ func currentOwners(template *metav1.PartialObjectMetadata, models map[string]*wo
 	return owners, wasUsed
 }
 
-// addOwners adds the labelled model and the users of a template to its owners.
+// addOwners returns owners with references added for the model in the template's label and for the models that use the
+// template. The labelled model becomes the controller once it uses the template.
 func addOwners(owners []metav1.OwnerReference, template *metav1.PartialObjectMetadata, users []string, models map[string]*workloadv1alpha1.ModelServing) []metav1.OwnerReference {
 	labelled := template.Labels[podmeta.LabelClaimTemplateFor]
 	for _, name := range append([]string{labelled}, users...) {

@@ -34,12 +34,12 @@ var (
 
 func init() { crmetrics.Registry.MustRegister(standbyReplicas, startsFailing, moves) }
 
-// reasons are the reasons of the condition StartsFailing.
+// reasons lists the possible reasons of the StartsFailing condition.
 var reasons = []string{
 	workloadv1alpha1.ReasonMoving, workloadv1alpha1.ReasonNoOtherNode, workloadv1alpha1.ReasonNoCapacity, workloadv1alpha1.ReasonMovingHasNotHelped,
 }
 
-// Report sets the series of a ModelServing from its status and its Pods.
+// Report updates a ModelServing's disruption metrics from its status and its Pods.
 func Report(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) {
 	standby := 0.0
 	for _, pod := range pods {
@@ -60,7 +60,8 @@ func Report(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) {
 	moves.WithLabelValues(ms.Namespace, ms.Name) // The counter starts at 0, so that increase() includes the first move.
 }
 
-// RecordMoves counts the moves that a status update has recorded. ms has the status before the update.
+// RecordMoves counts the moves of replicas to other nodes that a status update has added. ms has the status from before
+// the update.
 func RecordMoves(ms *workloadv1alpha1.ModelServing, after *workloadv1alpha1.ModelServingStatus) {
 	known := movesOf(&ms.Status)
 	for _, move := range movesOf(after) {
@@ -84,7 +85,7 @@ func movesOf(status *workloadv1alpha1.ModelServingStatus) []workloadv1alpha1.Mov
 	return all
 }
 
-// Delete deletes the series of a ModelServing.
+// Delete deletes a ModelServing's disruption metric series.
 func Delete(name types.NamespacedName) {
 	standbyReplicas.DeleteLabelValues(name.Namespace, name.Name)
 	moves.DeleteLabelValues(name.Namespace, name.Name)

@@ -1,14 +1,16 @@
-// Package intern lets similar read-only objects use the same memory for what they have in common. Unlike trimmed
-// objects, they stay complete, and so can be the base of an update.
+// Package intern saves memory by letting similar read-only objects share the parts that they have in common. Unlike
+// objects whose fields were dropped, they stay complete, and can therefore be the basis for an update.
 package intern
 
 import "reflect"
 
-// With replaces the strings, slices, maps and pointers of obj by the equal ones of similar. Both are pointers to the same
-// type of struct, without cycles, and must not be changed afterwards.
+// With makes obj share memory with similar. Each string, slice, map and pointer in obj is replaced by its counterpart
+// in similar if the two are equal. Both arguments must point to the same struct type, must not contain cycles, and must
+// not be modified afterwards.
 func With(obj, similar any) { share(reflect.ValueOf(obj).Elem(), reflect.ValueOf(similar).Elem()) }
 
-// share reports whether both values are equal.
+// share makes v reuse the memory of other wherever their contents are equal, and reports whether the two values are
+// entirely equal.
 func share(v, other reflect.Value) bool {
 	var equal bool
 	switch v.Kind() {
@@ -36,7 +38,7 @@ func shareFields(v, other reflect.Value) bool {
 	equal := true
 	for i := range v.NumField() {
 		field := v.Field(i)
-		if !field.CanSet() { // Times and quantities.
+		if !field.CanSet() { // Structs with unexported fields, such as times and quantities, are only compared.
 			return v.Type().Comparable() && v.Equal(other)
 		}
 		equal = share(field, other.Field(i)) && equal
@@ -50,7 +52,7 @@ func shareElements(v, other reflect.Value) bool {
 	}
 	equal := v.Len() == other.Len()
 	if v.Pointer() == other.Pointer() {
-		return equal // Others may be reading it.
+		return equal // The value is already shared. Do not write to it, because other goroutines may be reading it.
 	}
 	if v.Kind() == reflect.Slice {
 		for i := range min(v.Len(), other.Len()) {
@@ -68,7 +70,7 @@ func shareElements(v, other reflect.Value) bool {
 			own = value
 		}
 		if found {
-			m[key] = own // This also replaces the key.
+			m[key] = own // The assignment also replaces the stored key string with the shared one.
 		}
 	}
 	return equal
