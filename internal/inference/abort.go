@@ -8,24 +8,27 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// An engine that aborts an answer ends it like a complete one, under status 200. vLLM does that when it is stopped, paused or put
-// to sleep, and SGLang when it is paused or gets new weights. Both also do it when somebody asks them to.
+// This file detects aborted responses. An engine that aborts a response ends it like a complete response, with status 200.
+// vLLM aborts responses when it is stopped, paused or put into sleep mode, and SGLang when it is paused or loads new
+// weights. Both also abort a response on request.
 //
-// Their translations to the APIs of Anthropic, Cohere and Ollama do not show it.
+// The engines' translations to the Anthropic, Cohere and Ollama APIs do not mark a response as aborted.
 
-// AsksToAbort reports whether a POST to a path can make an engine abort other answers.
+// AsksToAbort reports whether a POST to path can make an engine abort the responses to other requests.
 func AsksToAbort(path string) bool {
 	return slices.ContainsFunc([]string{"/abort_request", "/abort_requests", "/close_session", "/cancel"}, func(end string) bool {
 		return strings.HasSuffix(path, end)
 	})
 }
 
-// MayShowAbort reports whether the text of an event in which MayFail finds nothing can still be that of an abort.
+// MayShowAbort reports whether a stream event may signal an abort even though MayFail does not flag it. This applies to
+// the Responses API, which reports an abort as "cancelled".
 func (o *Operation) MayShowAbort(event []byte) bool {
 	return o.Stores && bytes.Contains(event, []byte("cancelled"))
 }
 
-// ShowsAbort reports whether the data of an event says that one of its answers was aborted.
+// ShowsAbort reports whether the data of a stream event says that the engine aborted the response, or one of its
+// choices.
 func (o *Operation) ShowsAbort(data []byte) bool {
 	if o.Stores {
 		return o.MayShowAbort(data) && gjson.GetBytes(data, "response.status").Str == "cancelled"
@@ -33,13 +36,13 @@ func (o *Operation) ShowsAbort(data []byte) bool {
 	return o.Dialect == OpenAI && hasAbortReason(data)
 }
 
-// LacksStopReason reports whether events have the end of an answer in Anthropic's API without a reason. That is all that vLLM shows
-// of an abort there.
+// LacksStopReason reports whether the stream events end an Anthropic API response with a null stop_reason. In that API,
+// this is the only sign that vLLM aborted the response.
 func (o *Operation) LacksStopReason(events []byte) bool {
 	return o.Dialect == Anthropic && bytes.Contains(events, []byte(`"delta":{"stop_reason":null`))
 }
 
-// IsAbortedWhole reports whether vLLM has aborted an answer that is no stream.
+// IsAbortedWhole reports whether the complete body of a non-streaming response shows that vLLM aborted it.
 func (o *Operation) IsAbortedWhole(answer []byte) bool {
 	if o.Dialect == Anthropic {
 		return gjson.GetBytes(answer, "type").Str == "message" && gjson.GetBytes(answer, "stop_reason").Type == gjson.Null
@@ -49,12 +52,12 @@ func (o *Operation) IsAbortedWhole(answer []byte) bool {
 
 var abortValue = []byte(`"abort"`)
 
-// hasAbortReason finds the finish_reason of a choice, or that of SGLang's /generate. Generated text cannot look like one, since
-// its quotes are escaped.
+// hasAbortReason reports whether text contains the finish_reason "abort", either in a choice or in the format of
+// SGLang's /generate. Generated text cannot cause a false match, because its quotes are escaped.
 func hasAbortReason(text []byte) bool {
 	const space = " \t\r\n"
 	for from := 0; ; {
-		// A search is faster if its first letter is rare.
+		// Skip the start of the word, because a search is faster if its first letter is rare.
 		i := bytes.Index(text[from:], abortValue[2:])
 		if i < 0 {
 			return false
@@ -71,16 +74,17 @@ func hasAbortReason(text []byte) bool {
 	}
 }
 
-// AbortFinder finds an abort in an answer that is no stream, and passes in parts. Its zero value is ready for use.
+// AbortFinder detects an abort in a non-streaming response whose body is read in chunks. Its zero value is ready for
+// use.
 type AbortFinder struct {
-	// last has the latest bytes that matter.
+	// last holds the most recent relevant bytes, so that a match can span two chunks.
 	last [48]byte
-	// depth, inString and escaped are the position in a stored response.
+	// depth, inString and escaped track the JSON parsing state in a Responses API body.
 	depth             int32
 	inString, escaped bool
 }
 
-// Find reads the next part of the answer to an operation, and reports whether it shows an abort.
+// Find reads the next chunk of the response to the operation, and reports whether it shows an abort.
 func (f *AbortFinder) Find(o *Operation, part []byte) bool {
 	switch {
 	case o.Work != Generates || o.Dialect != OpenAI:
@@ -100,8 +104,9 @@ func (f *AbortFinder) remember(part []byte) {
 	copy(f.last[kept:], part)
 }
 
-// findStatus looks only at the top level of a response, since its metadata is the client's and its items have a status too.
-// vLLM calls an aborted response cancelled, and SGLang failed.
+// findStatus reads the next chunk of a Responses API body, and reports whether its status shows an abort: "cancelled"
+// in vLLM, "failed" in SGLang. It checks only top-level fields, because the client controls the metadata, and output
+// items have their own status.
 func (f *AbortFinder) findStatus(part []byte) bool {
 	for i, c := range part {
 		isQuote := c == '"' && !f.escaped

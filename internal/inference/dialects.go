@@ -5,9 +5,9 @@ import (
 	"net/http"
 )
 
-// Dialect is the family of APIs that a client speaks.
+// Dialect is the API family that a client uses, such as OpenAI's or Anthropic's. It determines the format of errors.
 type Dialect interface {
-	// String returns its name.
+	// String returns the name of the dialect, such as "OpenAI".
 	String() string
 	// Error returns the body of a response that reports a failure.
 	Error(f Failure, requestID string) []byte
@@ -15,18 +15,19 @@ type Dialect interface {
 	ErrorEvent(f Failure, requestID string) []byte
 }
 
-// The dialects. vLLM, SGLang and llama.cpp report errors in that of OpenAI also on their own paths.
+// The supported dialects. vLLM, SGLang and llama.cpp report errors in the OpenAI dialect even on their engine-specific
+// paths.
 var (
 	OpenAI    Dialect = openAI{}
 	Anthropic Dialect = anthropic{}
 	Ollama    Dialect = ollama{}
 )
 
-// Failure is an error of a server or of the data plane.
+// Failure is an error reported by a model server or by the data plane, independent of the API dialect.
 type Failure struct {
-	// Status is the one that a response has for it.
+	// Status is the HTTP status code for the failure.
 	Status int
-	// Code names it for programs, and Message for people.
+	// Code identifies the failure for programs, and Message describes it for people.
 	Code, Message string
 }
 
@@ -36,7 +37,7 @@ const CodeQuotaSpent = "insufficient_quota"
 type object = map[string]any
 
 func encode(o object) []byte {
-	text, _ := json.Marshal(o) // It has only plain values.
+	text, _ := json.Marshal(o) // Marshal cannot fail, because the object contains only plain values.
 	return text
 }
 
@@ -59,7 +60,8 @@ func (openAI) details(f Failure) object {
 	return object{"message": f.Message, "type": kind, "code": f.Code}
 }
 
-// detailsOfEvent adds the member that the schema of an error event requires, although no failure of the data plane has a parameter.
+// detailsOfEvent returns the error details for a stream event. It adds a null "param" field, which the event's schema
+// requires even though the data plane's failures never refer to a parameter.
 func (d openAI) detailsOfEvent(f Failure) object {
 	details := d.details(f)
 	details["param"] = nil
@@ -72,7 +74,7 @@ func (d openAI) ErrorEvent(f Failure, _ string) []byte {
 
 type anthropic struct{}
 
-// anthropicTypes are those that differ from the general ones for 4xx and 5xx.
+// anthropicTypes maps HTTP status codes to Anthropic error types. Unlisted codes use the generic type for 4xx or 5xx.
 var anthropicTypes = map[int]string{
 	http.StatusUnauthorized: "authentication_error", http.StatusForbidden: "permission_error", http.StatusNotFound: "not_found_error",
 	http.StatusRequestEntityTooLarge: "request_too_large", http.StatusTooManyRequests: "rate_limit_error",
@@ -90,7 +92,7 @@ func (anthropic) Error(f Failure, requestID string) []byte {
 	default:
 		kind = "invalid_request_error"
 	}
-	// The code is not a part of Anthropic's errors. It lets a program tell those of the data plane apart.
+	// Anthropic's errors have no code field. Adding one lets a program distinguish the data plane's errors.
 	details := object{"type": kind, "message": f.Message, "code": f.Code}
 	if f.Code == CodeQuotaSpent {
 		details["details"] = object{"error_code": "enforced_spend_limit_reached"}

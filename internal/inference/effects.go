@@ -9,14 +9,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// Effects says what a Responses request can do besides generating a response. Greater values restrict retries more.
+// Effects describes the side effects that a Responses API request can have besides generating a response. Greater
+// values restrict retries more.
 //
-// The store member is not a side effect. vLLM ignores it by default, and with its store enabled, a failed request leaves only an
-// entry whose ID the client never receives.
+// The store field does not count as a side effect. vLLM ignores it by default, and with its store enabled, a failed
+// request leaves only an entry whose ID the client never receives.
 type Effects uint8
 
 const (
-	// NoEffects means that a second server can safely get the request.
+	// NoEffects means that the request can safely be sent to a second server.
 	NoEffects Effects = iota
 	// UsesState means that the request starts a background job, or continues a stored response or conversation.
 	UsesState
@@ -54,8 +55,9 @@ func isSet(value gjson.Result) bool {
 	return value.Type != gjson.Null && value.Type != gjson.False && value.Raw != `""`
 }
 
-// addsServerTool checks the input items, because vLLM adds the tools of additional_tools and tool_search_output items to the
-// request's tools. Codex declares all of its tools this way for some models.
+// addsServerTool reports whether an input item declares a tool that the server may execute. vLLM adds the tools of
+// additional_tools and tool_search_output items to the request's tools. Codex declares all of its tools this way for
+// some models.
 func addsServerTool(input gjson.Result) bool {
 	if !input.IsArray() {
 		return false
@@ -111,7 +113,8 @@ func allElements(array gjson.Result, condition func(gjson.Result) bool) bool {
 	return array.IsArray()
 }
 
-// allMembers reports whether an object has the named member, and every occurrence of that member meets a condition.
+// allFields reports whether an object has the named field, and every occurrence of that field, in any capitalization,
+// meets the condition.
 func allMembers(object gjson.Result, name string, condition func(gjson.Result) bool) (found bool) {
 	for key, value := range object.ForEach {
 		if isKey(key, name) && !condition(value) {

@@ -9,21 +9,22 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// EventKind says what an event of a stream shows of its engine.
+// EventKind classifies a stream event by what it reveals about the engine's progress.
 type EventKind int
 
 const (
-	// KeepAlive events and comments only keep the connection open.
+	// KeepAlive is the kind of pings and SSE comments, which only keep the connection open.
 	KeepAlive EventKind = iota
-	// Opening events announce an answer. An API server can send them before its engine has worked.
+	// Opening events announce a response. An engine's API server can send them before the engine has done any work.
 	Opening
-	// Output events are all others that report no failure, also those of a form that is not known.
+	// Output is the kind of all other events that do not report a failure, including events in an unknown format.
 	Output
-	// Failed events end the answer.
+	// Failed events report a failure and end the response.
 	Failed
 )
 
-// readEvent reads all dialects at once, because engines mix them: the errors of vLLM have one form on all of its paths.
+// readEvent classifies a stream event, and returns the Failure that it reports, if any. It accepts all dialects at once
+// because engines mix them: vLLM uses the same error format on all of its paths.
 func readEvent(name string, data []byte) (EventKind, *Failure) {
 	event := gjson.ParseBytes(data)
 	kind, reported := cmp.Or(event.Get("type").Str, name), event.Get("error")
@@ -48,7 +49,7 @@ func readEvent(name string, data []byte) (EventKind, *Failure) {
 	return Output, nil
 }
 
-// ReadEvent returns the kind of an event, and its Failure if it has one.
+// ReadEvent classifies a stream event, and returns the Failure that it reports, if any.
 func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	kind, f := readEvent(name, data)
 	if f != nil && o.bareRefusals && gjson.GetBytes(data, "error.@keys").Raw == `["message"]` {
@@ -57,7 +58,7 @@ func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	return kind, f
 }
 
-// ReadError returns the Failure of a response with the status of an error. Its body can have any format.
+// ReadError returns the Failure for a response with an HTTP error status. The body can be in any format.
 func ReadError(status int, body string) *Failure {
 	if _, f := readEvent("error", []byte(body)); f.Message != "" {
 		if !fullSGLang.MatchString(f.Message) {
@@ -68,9 +69,10 @@ func ReadError(status int, body string) *Failure {
 	return &Failure{Status: status, Message: body}
 }
 
-// MayFail reports whether the text of an event can be that of a failure. It is much faster than ReadEvent.
+// MayFail is a quick check of whether the text of a stream event could report a failure. It is much faster than
+// ReadEvent.
 func MayFail(event []byte) bool {
-	// A search is faster if its first letter is rare.
+	// The words "error" and "abort" are shortened, because a search is faster if its first letter is rare.
 	return bytes.Contains(event, []byte("rror")) || bytes.Contains(event, []byte("failed")) || bytes.Contains(event, []byte("bort"))
 }
 
@@ -79,7 +81,7 @@ var openings = map[string]bool{
 	"response.content_part.added": true, "message_start": true, "content_block_start": true,
 }
 
-// onlyRole reports whether an event is the first chunk of a chat, without text.
+// onlyRole reports whether an event is the first chunk of a chat completion, which has a role but no text.
 func onlyRole(event gjson.Result) bool {
 	choice := event.Get("choices.0")
 	only := choice.Get("delta.role").Exists() && choice.Get("finish_reason").Str == ""
@@ -89,7 +91,7 @@ func onlyRole(event gjson.Result) bool {
 	return only
 }
 
-// failure reads the details of an error, which are a text or an object.
+// failure builds a Failure from the error details of an event, which are either a string or an object.
 func failure(event, details gjson.Result) *Failure {
 	f := &Failure{
 		Message: cmp.Or(details.Str, details.Get("message").Str),
@@ -102,13 +104,13 @@ func failure(event, details gjson.Result) *Failure {
 		f.Status = http.StatusInternalServerError
 	case fullSGLang.MatchString(f.Message):
 		f.Status = http.StatusServiceUnavailable
-	case f.Code == "server_error" && f.TooLong(): // SGLang has only this code in a stream of /v1/responses.
+	case f.Code == "server_error" && f.TooLong(): // SGLang uses this code for every error in a /v1/responses stream.
 		f.Status = http.StatusBadRequest
 	}
 	return f
 }
 
-// errorStatus returns 0 unless a value is the status of an error.
+// errorStatus returns value if it is an HTTP error status (400 to 599), and 0 otherwise.
 func errorStatus(value gjson.Result) int {
 	if n := value.Int(); n >= http.StatusBadRequest && n < 600 {
 		return int(n)
@@ -116,7 +118,8 @@ func errorStatus(value gjson.Result) int {
 	return 0
 }
 
-// statusOfName returns the status for the name of an error, which is all that providers send, or 0.
+// statusOfName maps the name of an error to an HTTP status, or returns 0 for an unknown name. Providers send only the
+// name.
 func statusOfName(name string) int {
 	name = strings.ReplaceAll(strings.ToLower(name), "_", "")
 	for status, prefixes := range errorNames {
@@ -137,7 +140,8 @@ var errorNames = map[int][]string{
 	http.StatusServiceUnavailable: {"overloaded", "serverisoverloaded", "serviceunavailable", "unavailable"},
 }
 
-// ByClient reports whether the request is at fault, so that no other server would do better.
+// ByClient reports whether the request itself caused the failure, in which case retrying on another server would not
+// help.
 func (f *Failure) ByClient() bool {
 	return f.Status < http.StatusInternalServerError && f.Status != http.StatusTooManyRequests
 }

@@ -1,7 +1,9 @@
-// Package inference knows the APIs of engines and providers: what a request asks for, and how a failure is reported.
+// Package inference describes the APIs of inference engines and providers: what a request asks for, and how failures
+// are reported.
 //
-// An engine is no ordinary HTTP server. Some of its paths occupy a GPU and others do not, some requests may be sent twice,
-// and a response with status 200 can still fail. Whoever needs to know asks this package, and keeps no list of paths.
+// An engine is not an ordinary HTTP server. Some of its paths occupy a GPU and others do not, only some requests are
+// safe to send twice, and a response with status 200 can still fail. Other packages get these facts from here instead
+// of keeping their own lists of paths.
 package inference
 
 import (
@@ -13,51 +15,60 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// Work is what an operation makes the model do.
+// Work is the kind of computation that an operation requires from the model.
 type Work int
 
 const (
-	// NoWork is for operations that the API server answers alone, also while its engine hangs. They cost no tokens.
+	// NoWork means that the engine's API server handles the operation by itself, even while the engine hangs. Such
+	// operations cost no tokens.
 	NoWork Work = iota
-	// Reads runs the model on the input, and generates no tokens.
+	// Reads means that the model processes the input but does not generate tokens, as for embeddings.
 	Reads
-	// Generates runs the model on the input, and generates an answer.
+	// Generates means that the model processes the input and generates output.
 	Generates
 )
 
-// Operation is what a request asks of a model.
+// Operation describes an inference API endpoint, such as chat completions, and how the data plane may handle requests
+// to it.
 type Operation struct {
-	// Name is the path without its prefix, such as chat/completions. It is empty for an operation that is not known.
+	// Name is the path without its prefix, such as chat/completions. It is empty for an unknown operation.
 	Name    string
 	Dialect Dialect
 	Work    Work
-	// Repeatable says that a server may get it again although it may have handled it.
+	// Repeatable is true if a request is safe to send again even though a server may already have handled it.
 	Repeatable bool
-	// MayHaveEffects says that a request is repeatable only if [EffectsOf] finds no side effects in its body.
+	// MayHaveEffects is true if a request is repeatable only when [EffectsOf] finds no side effects in its body.
 	MayHaveEffects bool
 
-	// Prompt has the members with the text that a server continues, and keeps in its prefix cache.
+	// Prompt lists the request fields that hold the prompt, which a server keeps in its prefix cache.
 	Prompt []payload.Field
-	// Limits are the places of the greatest number of tokens for an answer. Servers differ in which of them wins.
+	// Limits lists the request fields that limit the number of output tokens. Servers differ in which field takes
+	// precedence.
 	Limits []FieldPath
-	// Batch has the members that can be a list of prompts, each of which the model runs on. The first that is present counts.
+	// Batch lists the request fields that can hold a list of prompts, each of which the model processes separately. The
+	// first field that is present is used.
 	Batch []payload.Field
-	// joinable says that the answer to a batch is a numbered list, so that the answers to its parts can be joined.
+	// joinable is true if the response to a batch is an indexed list, so that a batch can be split and the responses
+	// joined.
 	joinable bool
-	// Choices is the place of the number of answers to each prompt, or nil.
+	// Choices is the request field that sets the number of completions per prompt, or nil if there is none.
 	Choices *FieldPath
-	// SupportsKVTransfer says that vLLM takes and returns kv_transfer_params, by which one server continues the prompt of another.
+	// SupportsKVTransfer is true if vLLM accepts and returns kv_transfer_params for this operation. These let one
+	// server continue from a prompt that another server has processed.
 	SupportsKVTransfer bool
-	// UsageOnRequest says that a stream has the usage only if stream_options asks for it.
+	// UsageOnRequest is true if a stream reports token usage only when stream_options asks for it.
 	UsageOnRequest bool
-	// bareRefusals says that an error event with nothing but a message is about a bad request, as in older versions of SGLang.
+	// bareErrorIsBadRequest is true if an error event that contains only a message means a bad request, as in older
+	// versions of SGLang.
 	bareRefusals bool
 
-	// AtProviders says that an AIService of its Dialect serves it. Other operations could reach the files and settings of its account.
+	// AtProviders is true if the operation may be sent to an AIService (an external provider) of the same Dialect.
+	// Other operations are excluded because they could reach the files and settings of the provider account.
 	AtProviders bool
-	// Stores says that the server can keep the result, and that previous_response_id can name an earlier one.
+	// Stores is true if the server can store the response, and previous_response_id can refer to an earlier stored
+	// response.
 	Stores bool
-	// ResponseID is the stored response that the path names, or empty.
+	// ResponseID is the ID of the stored response that the path refers to, or empty.
 	ResponseID string
 }
 
@@ -69,7 +80,8 @@ const (
 	CountTokens = "messages/count_tokens"
 )
 
-// FieldPath identifies a request field or, with Inner, a field nested in it. Dots in Inner lead further down.
+// FieldPath identifies a top-level request field or, if Inner is set, a field nested in it. Inner is a dot-separated
+// path.
 type FieldPath struct {
 	Field payload.Field
 	Inner string
@@ -77,11 +89,12 @@ type FieldPath struct {
 
 var (
 	conversation = []payload.Field{payload.Messages, payload.Input, payload.Prompt}
-	// llama.cpp reads all three on each of its paths.
+	// limits are the usual output token limits. llama.cpp reads all three on each of its paths.
 	limits  = []FieldPath{{Field: payload.MaxTokens}, {Field: payload.MaxCompletionTokens}, {Field: payload.NPredict}}
 	choices = &FieldPath{Field: payload.N}
 	prompts = []payload.Field{payload.Prompt, payload.PromptEmbeds}
-	// readInputs are the lists of the operations that embed, classify or score. Each API has its own name for them.
+	// readInputs are the fields that hold the inputs of operations that embed, classify or score. Each API uses its own
+	// field name.
 	readInputs = []payload.Field{
 		payload.Questions, payload.Documents, payload.Items, payload.Text2, payload.Data2,
 		payload.Input, payload.Inputs, payload.Texts, payload.Text, payload.InputIDs, payload.Content,
@@ -95,7 +108,7 @@ var (
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, SupportsKVTransfer: true,
 		UsageOnRequest: true, AtProviders: true, Batch: prompts, joinable: true,
 	}
-	// generation is that of SGLang, of TGI, and of vLLM's simple server.
+	// generation is the generate operation of SGLang, TGI and vLLM's simple server.
 	generation = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Field{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
 		Limits:       []FieldPath{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Field: payload.MaxTokens}},
@@ -104,12 +117,12 @@ var (
 		bareRefusals: true,
 		joinable:     true,
 	}
-	// tokenGeneration is vLLM's for prompts that are already tokens.
+	// tokenGeneration is vLLM's generate operation for prompts that are already tokenized.
 	tokenGeneration = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Field{payload.TokenIDs},
 		Limits: []FieldPath{{payload.SamplingParams, "max_tokens"}}, Choices: &FieldPath{payload.SamplingParams, "n"}, UsageOnRequest: true,
 	}
-	// vertexGeneration is SGLang's generation in the envelope of Vertex AI.
+	// vertexGeneration is SGLang's generate operation, wrapped in the request format of Vertex AI.
 	vertexGeneration = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Batch: []payload.Field{payload.Instances},
 		Limits:  []FieldPath{{payload.Parameters, "sampling_params.max_new_tokens"}},
@@ -119,14 +132,16 @@ var (
 
 	responseLimits = []FieldPath{{Field: payload.MaxOutputTokens}}
 
-	// unknown is a POST to another path. It may do anything.
+	// unknown is the operation for a POST to an unrecognized path. Such a request may do anything, so it is not
+	// repeatable.
 	unknown = Operation{
 		Dialect: OpenAI, Work: Generates, Limits: append(responseLimits, limits...),
 		Batch: []payload.Field{payload.Prompt, payload.Text, payload.InputIDs},
 	}
 )
 
-// operations has the paths of OpenAI, Anthropic, vLLM, SGLang, llama.cpp, TGI and Ollama.
+// operations lists the known paths of OpenAI, Anthropic, vLLM, SGLang, llama.cpp, TGI and Ollama. A row can have
+// several names, separated by spaces.
 var operations = []struct {
 	names string
 	Operation
@@ -146,7 +161,7 @@ var operations = []struct {
 	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, SupportsKVTransfer: true, AtProviders: true}},
 	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
 
-	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
+	// At /invocations, vLLM and SGLang serve a chat or a completion, and vLLM also serves embeddings.
 	{"invocations", Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts, Choices: choices, UsageOnRequest: true,
 		joinable: true,
@@ -159,18 +174,18 @@ var operations = []struct {
 	{"generate generate_stream", generation},
 	{"inference/v1/generate", tokenGeneration},
 	{"vertex_generate", vertexGeneration},
-	// Each instance of llama.cpp's /predict is a request to any of its other paths.
+	// Each item in the "instances" of llama.cpp's /predict can be a request to any of llama.cpp's other paths.
 	{"predict", Operation{Dialect: OpenAI, Work: Generates, Limits: unknown.Limits, Batch: []payload.Field{payload.Instances}}},
 	{"embedding embed encode pooling classify score reranking", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs}},
-	// These score labels, for which they generate at most one token.
+	// These operations score labels, and generate at most one token to do so.
 	{"generative_scoring decisions systemone", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs}},
 
-	// These convert between requests, text and tokens.
+	// These operations convert between requests, text and tokens.
 	{"tokenize detokenize apply-template chat/completions/input_tokens parse_function_call separate_reasoning", free},
 	{"chat/completions/render completions/render responses/render chat/render chat/completions/derender completions/derender", free},
 	{"messages/render", Operation{Dialect: Anthropic, Repeatable: true}},
 	{"ping", free},
-	// These act on a session or an answer whose tokens other requests pay for.
+	// These operations act on a session or a response whose tokens are charged to other requests.
 	{"open_session close_session chat/completions/control", Operation{Dialect: OpenAI}},
 
 	{"api/chat api/generate", Operation{Dialect: Ollama, Work: Generates, Repeatable: true, Prompt: conversation, Limits: []FieldPath{{payload.Options, "num_predict"}}}},
@@ -186,7 +201,7 @@ var byName = func() map[string]*Operation {
 	return all
 }()
 
-// Operations returns all that are known, except those on a stored response.
+// Operations returns all known operations, except the operations on a stored response.
 func Operations() (all []Operation) {
 	for _, row := range operations {
 		for row.Name = range strings.FieldsSeq(row.names) {
@@ -196,11 +211,12 @@ func Operations() (all []Operation) {
 	return all
 }
 
-// Of returns the operation of a request. path can have escapes.
+// Of returns the operation for a request's method and path. The path may be percent-encoded.
 //
-// The end of a path names the operation, since servers can have a prefix of their own. Only at the root or after a version
-// such as /v1 is that certain: /v1/threads/ID/messages is no chat. Elsewhere it is therefore neither repeated nor free.
-// The method does not matter for these names: SGLang also generates at PUT.
+// The end of the path identifies the operation, because servers can have their own path prefix. A match is certain only
+// at the root or after a version such as /v1: /v1/threads/ID/messages is not a chat. After any other prefix, the
+// operation is therefore treated as neither repeatable nor free. The method is ignored for these names, because SGLang
+// also generates on PUT.
 func Of(method, path string) Operation {
 	path = strings.TrimRight(decodePath(path), "/")
 	o, prefix := longestName(path)
@@ -221,10 +237,11 @@ func Of(method, path string) Operation {
 	return Operation{Dialect: OpenAI}
 }
 
-// maxSegments is the length of the longest names in the table.
+// maxSegments is the number of path segments in the longest operation names.
 const maxSegments = 3
 
-// longestName returns the operation with the longest name that ends a path, or nil, and the prefix before that name.
+// longestName returns the operation with the longest name that is a suffix of path, and the prefix before that name.
+// found is nil if no name matches.
 func longestName(path string) (found *Operation, prefix string) {
 	before := path
 	for range maxSegments {
@@ -236,20 +253,22 @@ func longestName(path string) (found *Operation, prefix string) {
 	return found, prefix
 }
 
-// decodePath returns a path as the engines read it: without escapes, also those of slashes.
+// decodePath returns a path as the engines read it: percent-decoded, including encoded slashes, and cut at the first
+// control character.
 func decodePath(escaped string) string {
 	decoded, err := url.PathUnescape(escaped)
 	if err != nil {
 		decoded = escaped
 	}
-	// The routes of vLLM and SGLang are regular expressions of Python, whose $ also matches before a final line feed.
+	// The routes of vLLM and SGLang are Python regular expressions, in which $ also matches before a final line feed.
 	if end := strings.IndexFunc(decoded, unicode.IsControl); end >= 0 {
 		decoded = decoded[:end]
 	}
 	return decoded
 }
 
-// storedResponse returns the operation on the response that a path names, and the prefix of that path.
+// storedResponse recognizes a request for a stored response, such as GET /v1/responses/ID. It returns the operation and
+// the path prefix before "/responses".
 func storedResponse(method, path string) (o Operation, prefix string, ok bool) {
 	name := "responses/{id}"
 	before, id := cutLast(path)
@@ -269,11 +288,11 @@ func cutLast(path string) (before, last string) {
 	return path[:max(i, 0)], path[i+1:]
 }
 
-// isRoot reports whether the paths of an API begin after a prefix.
+// isRoot reports whether prefix is the root of an API, which means that it is empty or ends with v1 or v2.
 func isRoot(prefix string) bool {
 	_, last := cutLast(prefix)
 	return prefix == "" || last == "v1" || last == "v2"
 }
 
-// Known reports whether the path is one of an engine or a provider.
+// Known reports whether the request's path is a known operation of an engine or a provider.
 func (o *Operation) Known() bool { return o.Name != "" }

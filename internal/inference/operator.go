@@ -8,16 +8,18 @@ import (
 	"strings"
 )
 
-// pathSet has paths by their whole text or by their start.
+// pathSet is a set of URL paths that are matched exactly or by prefix.
 type pathSet struct {
 	exact map[string]bool
-	// A prefix that ends with a slash also stands for the path without it.
+	// prefixes match the start of a path. A prefix that ends with a slash also matches the path without that slash.
 	prefixes []string
 }
 
-// Operator paths control an engine, or show its settings or the data of other clients.
+// These sets define the operator paths: endpoints that control an engine, or reveal its settings or the data of other
+// clients.
 var (
-	// controls are closed at the root and after a version such as /v1, because engines move them there.
+	// controls are operator paths both at the root and after a version such as /v1, because engines sometimes move
+	// endpoints there.
 	controls = pathSet{
 		exact: setOf(
 			// vLLM
@@ -48,8 +50,8 @@ var (
 		},
 	}
 
-	// commonNames are closed only where an engine has them. After a version, other servers offer such names to their clients,
-	// for example /v1/tools.
+	// commonNames are operator paths only at the exact location where an engine serves them. Other servers offer the
+	// same names to clients after a version prefix, for example /v1/tools.
 	commonNames = pathSet{
 		exact: setOf(
 			"/load", "/resume", // vLLM
@@ -57,7 +59,7 @@ var (
 			"/models/load", "/models/unload", "/models/sse", "/tools", "/v1/streams/lookup", // llama.cpp
 		),
 		prefixes: []string{
-			// vLLM and SGLang serve their metrics at every path that begins so, also at /metricsx.
+			// vLLM and SGLang serve their metrics at every path with this prefix, even at /metricsx.
 			"/metrics",
 			"/adapters/", "/checkpoint/", // vLLM
 			"/workers/", "/wasm/", "/ha/", "/v1/tokenizers/", // SGLang's router
@@ -65,12 +67,13 @@ var (
 		},
 	}
 
-	// readablePaths of llama.cpp describe the model to its clients. Only a request that changes them is an operator's.
+	// readablePaths are llama.cpp paths that describe the model to clients. They count as operator paths only for
+	// methods that can change them.
 	readablePaths  = pathSet{exact: setOf("/props", "/models")}
 	readingMethods = []string{http.MethodGet, http.MethodHead, http.MethodOptions}
 
-	// At replayPaths, llama.cpp replays or cancels an answer for anybody who names the ID that its client chose. It takes no
-	// POST there, with which other servers begin a stream.
+	// replayPaths are where llama.cpp replays or cancels a response for any caller that knows the ID that its client
+	// chose. POST is exempt: llama.cpp does not accept it there, and other servers use it to begin a stream.
 	replayPaths     = pathSet{prefixes: []string{"/v1/stream/"}}
 	startingMethods = []string{http.MethodPost, http.MethodOptions}
 )
@@ -83,7 +86,7 @@ func setOf(paths ...string) map[string]bool {
 	return set
 }
 
-// find returns the name under which the set has a path, or "".
+// find returns the entry that matches a decoded path, without a trailing slash, or "" if none matches.
 func (s pathSet) find(decoded string) string {
 	if s.exact[decoded] {
 		return decoded
@@ -96,10 +99,11 @@ func (s pathSet) find(decoded string) string {
 	return ""
 }
 
-// OperatorPath returns the name of the operator path that a server can find in a request, or "". The path has the escapes with
-// which the server gets it. An empty method stands for all methods.
+// OperatorPath returns the operator path (an endpoint that controls an engine or reveals its internals) that a server
+// could match for a request, or "" if there is none. escapedPath is percent-encoded as the server receives it. An empty
+// method stands for all methods.
 func OperatorPath(method, escapedPath string) string {
-	decoded := strings.ToLower(decodePath(escapedPath)) // Some servers ignore the case.
+	decoded := strings.ToLower(decodePath(escapedPath)) // Some servers match paths case-insensitively.
 	// The engines keep doubled slashes and dot segments, but a proxy in their Pod can remove them.
 	if clean := path.Clean(decoded); clean != decoded {
 		return cmp.Or(operatorPath(method, clean), operatorPath(method, decoded))
@@ -121,7 +125,7 @@ func operatorPath(method, decoded string) string {
 	return commonNames.find(decoded)
 }
 
-// versionOf returns the version with which a path begins, or "".
+// versionOf returns the API version prefix of a path, such as "/v1", or "" if it has none.
 func versionOf(decoded string) string {
 	for _, version := range [...]string{"/v1/", "/v2/", "/inference/v1/"} {
 		if strings.HasPrefix(decoded, version) {

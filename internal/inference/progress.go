@@ -10,28 +10,32 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// maxIdentity is the size of the longest ID or name of a model that a Progress keeps.
+// maxIdentity limits the combined length, in bytes, of the response ID and model name that a Progress keeps.
 const maxIdentity = 1 << 10
 
-// Progress is what a client has got of a stream, as far as an event that the data plane adds must agree with it.
+// Progress tracks what a client has received of a stream, so that an event added by the data plane is consistent with
+// the earlier events.
 type Progress struct {
 	Operation *Operation
 	RequestID string
-	// EndsWithConnection says that the server ends its body by closing the connection, which it also does when it dies.
+	// EndsWithConnection is true if the server marks the end of the body by closing the connection. A crash then looks
+	// like a normal end.
 	EndsWithConnection bool
 
 	// responseID, model, createdAt and nextNumber come from the events of the Responses API.
 	responseID, model     string
 	createdAt, nextNumber int64
 	ended                 bool
-	// lacksFinish says that the last event has a choice without a finish reason. It is only set with EndsWithConnection.
+	// lacksFinish is true if the last event has a choice without a finish reason. It is set only if EndsWithConnection
+	// is true.
 	lacksFinish bool
 }
 
-// lastTypes are the types of the events that end a stream of Anthropic's API or of the Responses API.
+// lastTypes are the event types that end a stream in the Anthropic API or the Responses API.
 var lastTypes = map[string]bool{"message_stop": true, "response.completed": true, "response.incomplete": true, "response.failed": true, "error": true}
 
-// Note reads the next lines of the stream. It parses only the last line with data, and the line that names the response.
+// Note updates the Progress from the next lines of the stream. It parses only the last data line, and the line that
+// contains the response ID.
 func (p *Progress) Note(lines []byte) {
 	data := lastData(lines)
 	switch {
@@ -58,7 +62,7 @@ func (p *Progress) isOfResponses() bool {
 	return p.Operation.Name == Responses || p.Operation.ResponseID != ""
 }
 
-// lastData returns the data of the last line that has any, or nil.
+// lastData returns the payload of the last line that carries data, or nil if there is no such line.
 func lastData(lines []byte) []byte {
 	for len(lines) > 0 {
 		start := bytes.LastIndexByte(lines[:len(lines)-1], '\n') + 1
@@ -70,7 +74,8 @@ func lastData(lines []byte) []byte {
 	return nil
 }
 
-// dataOf returns the data in a line of an event, or a whole line of JSON. It returns nil for other lines.
+// dataOf returns the payload of an SSE "data:" line, or the whole line if it is a JSON object. It returns nil for other
+// lines.
 func dataOf(line []byte) []byte {
 	data, isData := bytes.CutPrefix(line, []byte("data:"))
 	data = bytes.TrimSpace(data)
@@ -93,11 +98,11 @@ func (p *Progress) noteResponse(lines []byte) {
 	}
 }
 
-// HasEnded reports whether the client has got the last event of its API, or an error event.
+// HasEnded reports whether the client has received the final event of the stream, or an error event.
 func (p *Progress) HasEnded() bool { return p.ended }
 
-// IsCut reports whether a stream whose body has ended without an error lacks its end. Some servers send no [DONE], so a finish
-// reason is enough for a chat or a completion.
+// IsCut reports whether a stream is truncated even though its body ended without an error. Some servers do not send
+// [DONE], so a finish reason is enough to complete a chat or a completion.
 func (p *Progress) IsCut() bool {
 	needsLastEvent := p.Operation.Dialect == Anthropic || p.Operation.Dialect == Ollama || p.isOfResponses()
 	return p.EndsWithConnection && !p.ended && (needsLastEvent && p.Operation.Work == Generates || p.lacksFinish)
@@ -106,16 +111,18 @@ func (p *Progress) IsCut() bool {
 // NextNumber returns the sequence_number of the next event of the Responses API.
 func (p *Progress) NextNumber() int64 { return p.nextNumber }
 
-// ErrorEvent returns the event that ends the stream with a failure. model counts unless an event has named the model.
+// ErrorEvent returns the event that ends the stream with a failure. The model parameter is used only if no earlier
+// event has named the model.
 func (p *Progress) ErrorEvent(f Failure, model string) []byte {
 	if !p.isOfResponses() {
 		return p.Operation.Dialect.ErrorEvent(f, p.RequestID)
 	}
-	// Clients of the Responses API look in different places. Codex skips most events of the type "error", and shows the error
-	// within the response of "response.failed". OpenAI's SDKs raise an error only for one at the top level.
+	// Clients of the Responses API look for the error in different places, so the event has it twice. Codex skips most
+	// events of the type "error", and shows the error inside the response of "response.failed". OpenAI's SDKs raise an
+	// exception only for a top-level error.
 	//
-	// The response has each member that the API requires. The settings of the request are left at their defaults, because a
-	// stream keeps no text of its request.
+	// The response includes every field that the API requires. The request's settings are left at their defaults,
+	// because the request body is not kept during a stream.
 	return event("event: response.failed\n", encode(object{
 		"type": "response.failed", "sequence_number": p.nextNumber, "error": openAI{}.detailsOfEvent(f),
 		"response": object{
@@ -128,8 +135,8 @@ func (p *Progress) ErrorEvent(f Failure, model string) []byte {
 	}))
 }
 
-// responseErrorCode returns a code from the closed list that the Responses API has for the error of a response. OpenAI also sends
-// two codes that the list lacks, and Codex acts on them.
+// responseErrorCode maps a failure to one of the fixed error codes that the Responses API defines for a response. It
+// also passes through two unlisted codes that OpenAI sends and Codex acts on.
 func responseErrorCode(f Failure) string {
 	switch {
 	case f.Code == CodeQuotaSpent, f.Code == "context_length_exceeded":

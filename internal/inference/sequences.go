@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// Sequences returns how many sequences a request starts in an engine: one for each answer to each of its prompts.
+// Sequences returns how many sequences a request starts in an engine: one for each completion of each prompt.
 func (o *Operation) Sequences(p *payload.Request) int64 {
 	if o.Work == NoWork {
 		return 0
@@ -19,7 +19,8 @@ func (o *Operation) Sequences(p *payload.Request) int64 {
 	return max(1, o.Prompts(p)) * o.SequencesPerPrompt(p)
 }
 
-// MayStartSeveral reports whether a body can start more than one sequence. For a short body, that is much faster than a scan.
+// MayStartSeveral is a quick check of whether a request body could start more than one sequence. For a short body, it
+// is much faster than payload.Scan.
 func (o *Operation) MayStartSeveral(body []byte) bool {
 	has := func(text string) bool { return bytes.Contains(body, []byte(text)) }
 	mayHaveList := o.Batch != nil && has("[")
@@ -27,19 +28,20 @@ func (o *Operation) MayStartSeveral(body []byte) bool {
 	return mayHaveList || mayHaveEscapedName || has(`"n"`) || has("_cmpl") || has("best_of")
 }
 
-// SequencesPerPrompt returns how many sequences each prompt of a request starts. That is at least one.
+// SequencesPerPrompt returns how many sequences each prompt of a request starts. The result is at least 1.
 func (o *Operation) SequencesPerPrompt(p *payload.Request) int64 {
 	if o.Work != Generates {
 		return 1
 	}
-	// llama.cpp reads n and n_cmpl on each of its paths, and old versions of vLLM generate best_of answers to return n.
+	// llama.cpp reads n and n_cmpl on each of its paths, and old versions of vLLM generate best_of completions in order
+	// to return n.
 	n, _ := p.Int(payload.N)
 	nCmpl, _ := p.Int(payload.NCmpl)
 	bestOf, _ := p.Int(payload.BestOf)
 	return max(1, n, nCmpl, bestOf, o.choices(p))
 }
 
-// Prompts returns the size of a batch, which can be 1, or 0 for a request that is none.
+// Prompts returns the number of prompts in a batch request, which can be 1. It returns 0 if the request is not a batch.
 func (o *Operation) Prompts(p *payload.Request) int64 {
 	if m, ok := o.BatchField(p); ok {
 		return p.Batch(m)
@@ -47,7 +49,7 @@ func (o *Operation) Prompts(p *payload.Request) int64 {
 	return 0
 }
 
-// BatchField returns the member in which a request has its prompts, if that can be a list.
+// BatchField returns the first field present in the request that can hold a list of prompts.
 func (o *Operation) BatchField(p *payload.Request) (m payload.Field, ok bool) {
 	if i := slices.IndexFunc(o.Batch, p.Has); i >= 0 {
 		return o.Batch[i], true
@@ -55,10 +57,10 @@ func (o *Operation) BatchField(p *payload.Request) (m payload.Field, ok bool) {
 	return 0, false
 }
 
-// HasChoices reports whether a request asks for several answers to a prompt.
+// HasChoices reports whether a request asks for several completions per prompt.
 func (o *Operation) HasChoices(p *payload.Request) bool { return o.choices(p) > 1 }
 
-// choices returns the number at the place of Choices, or 0.
+// choices returns the number of completions per prompt that the request sets in the Choices field, or 0.
 func (o *Operation) choices(p *payload.Request) int64 {
 	if o.Choices == nil {
 		return 0
@@ -67,8 +69,8 @@ func (o *Operation) choices(p *payload.Request) int64 {
 	return n
 }
 
-// Int returns the number at a place, clamped to 32 bits. A batch can have a list of objects in the place of one: then the
-// greatest of their numbers counts.
+// Int returns the number at this path in a request, clamped to 32 bits. A batch can have a list of objects instead of a
+// single object, in which case Int returns the greatest of their numbers.
 func (place FieldPath) Int(p *payload.Request) (n int64, ok bool) {
 	if place.Inner == "" {
 		return p.Int(place.Field)
@@ -80,7 +82,7 @@ func (place FieldPath) Int(p *payload.Request) (n int64, ok bool) {
 func greatest(value gjson.Result, path string) (n int64, ok bool) {
 	switch {
 	case path == "":
-		// The engines convert strings.
+		// The engines also accept a number in a string.
 		return int64(max(0, min(value.Float(), math.MaxInt32))), value.Type == gjson.Number || value.Type == gjson.String
 	case value.IsObject():
 		name, rest, _ := strings.Cut(path, ".")

@@ -9,15 +9,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// CanSplit reports whether the list of prompts of a request can be sent in several requests, whose answers together say the
-// same as the answer to the whole list.
+// CanSplit reports whether a request's list of prompts can be split across several requests whose joined responses are
+// equivalent to the response to the whole list.
 func (o *Operation) CanSplit(p *payload.Request) bool {
 	prompts := o.Prompts(p)
 	if !o.joinable || prompts < 2 || p.Ambiguous != "" {
 		return false
 	}
 	list, _ := o.BatchField(p)
-	// With prompts in two members, engines differ in which they run, and in how they number the answers.
+	// If two fields contain prompts, engines differ in which prompts they run and in how they number the results.
 	isOtherPrompt := func(m payload.Field) bool { return m != list && p.Has(m) }
 	if slices.ContainsFunc(o.Batch, isOtherPrompt) || slices.ContainsFunc(o.Prompt, isOtherPrompt) {
 		return false
@@ -32,7 +32,7 @@ func (o *Operation) CanSplit(p *payload.Request) bool {
 	return true
 }
 
-// needsWholeList reports whether a member of a request would have another meaning in a part of it.
+// needsWholeList reports whether a request field would change its meaning if the list of prompts were split.
 func needsWholeList(name string, value gjson.Result, prompts int64) bool {
 	switch {
 	case value.Type == gjson.Null, value.Type == gjson.False, sharedLists[name]:
@@ -40,22 +40,23 @@ func needsWholeList(name string, value gjson.Result, prompts int64) bool {
 	case ofWholeRequest[name]:
 		return true
 	}
-	// SGLang takes most of its parameters also as a list with a value for each prompt, and each release adds some.
+	// Assume that a list as long as the batch has one value per prompt. SGLang accepts such lists for most of its
+	// parameters, and each release adds more.
 	return value.IsArray() && value.Get("#").Int() == prompts
 }
 
-// sharedLists are the lists that apply to each prompt as a whole.
+// sharedLists are the list-valued fields whose whole list applies to every prompt, so they do not prevent a split.
 var sharedLists = map[string]bool{
 	"stop": true, "stop_token_ids": true, "stop_regex": true, "allowed_token_ids": true, "bad_words": true, "guided_choice": true,
 	"logit_bias": true, "samplers": true, "dry_sequence_breakers": true, "lora": true,
 }
 
-// ofWholeRequest are the members that cannot be repeated in each part.
+// ofWholeRequest are the fields that cannot be repeated in each part of a split request.
 var ofWholeRequest = map[string]bool{
-	// These name the request, or something that a server keeps for it.
+	// These fields identify the request, or state that a server keeps for it.
 	"rid": true, "session_params": true, "kv_transfer_params": true, "bootstrap_room": true,
-	// SGLang answers these beside the choices.
+	// SGLang returns the data for these fields outside the choices.
 	"return_routed_experts": true, "return_cached_tokens_details": true, "return_spec_tokens_details": true,
-	// With this, llama.cpp leaves out the index of an answer.
+	// With this field, llama.cpp omits the index of each result.
 	"response_fields": true,
 }

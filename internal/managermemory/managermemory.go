@@ -1,4 +1,5 @@
-// Package managermemory estimates whether the manager has enough memory for the models.
+// Package managermemory estimates whether Gangway's manager has enough memory to handle the Pods of all models, so that
+// an oversized model is rejected instead of exhausting that memory.
 package managermemory
 
 import (
@@ -13,18 +14,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// These include room for the garbage collector. BenchmarkCost of cmd/gangway measures the use.
+// These estimates of the manager's memory use, in bytes, include headroom for the garbage collector. BenchmarkCost in
+// cmd/gangway measures the actual use.
 const (
 	base   = 64 << 20
 	perPod = 24 << 10
-	// perTemplateByte is for the decoded copies of a template in a plan and in the cache.
+	// perTemplateByte is the memory needed per byte of a Pod template, for its decoded copies in a plan and in the
+	// cache.
 	perTemplateByte = 6
 )
 
-// Limit is the memory of the manager in bytes; 0 for no limit.
+// Limit is the manager's memory limit in bytes, or 0 for no limit.
 type Limit int64
 
-// Need returns the bytes that so many Pods of a spec take.
+// Need returns how many bytes of the manager's memory the given number of Pods of a spec require.
 func Need(spec *workloadv1alpha1.ModelServingSpec, pods int64) int64 { return pods * each(spec) }
 
 func each(spec *workloadv1alpha1.ModelServingSpec) int64 {
@@ -33,7 +36,8 @@ func each(spec *workloadv1alpha1.ModelServingSpec) int64 {
 
 func (l Limit) room() int64 { return max(int64(l)-base, int64(l)/4) }
 
-// Check returns an error with the way out if so many Pods of a spec do not fit beside the bytes of the other models.
+// Check returns an error that suggests a fix if the given number of Pods of a spec would exceed the limit. others is
+// the number of bytes that the other models use.
 func (l Limit) Check(spec *workloadv1alpha1.ModelServingSpec, pods, others int64) error {
 	fit, beside := max(l.room()-others, 0)/each(spec), ""
 	if l <= 0 || pods <= fit {
@@ -47,9 +51,10 @@ func (l Limit) Check(spec *workloadv1alpha1.ModelServingSpec, pods, others int64
 		pods, l>>20, fit, beside, (base+others+Need(spec, pods))>>20+1)
 }
 
-// CheckStored is like Check for a model of which some Pods may exist. One that runs at about its size passes. One that has
-// been started may use the room of the garbage collector, so that it gets back what a rollout, a failure or sleep has taken.
-// all lists the models, and is called only if they matter.
+// CheckStored is like Check, but for a stored model that may already have Pods. A model passes if it needs at most 1.5
+// times its existing Pods. A model that has already been started may also use the garbage collector's headroom, so that
+// it can regain the Pods that it lost in a rollout, in a failure or by scaling to zero. all lists the models, and is
+// called only if they are needed.
 func (l Limit) CheckStored(ms *workloadv1alpha1.ModelServing, pods, existing int64, all func() []workloadv1alpha1.ModelServing) error {
 	if l <= 0 || pods <= existing*3/2 {
 		return nil
@@ -62,8 +67,8 @@ func (l Limit) CheckStored(ms *workloadv1alpha1.ModelServing, pods, existing int
 	return l.Check(&ms.Spec, pods, others)
 }
 
-// Others returns the bytes that the Pods of the other models take. Replicas without Pods take none. Otherwise a team could
-// keep all others from growing by asking for more than its quota allows.
+// Others returns the bytes needed for the Pods of all models except ms. Replicas without Pods do not count. Otherwise a
+// team could keep all other teams from growing by requesting more replicas than its quota allows.
 func (l Limit) Others(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
 	for i := range all {
 		if other := &all[i]; !isSame(other, ms) {
@@ -73,9 +78,9 @@ func (l Limit) Others(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.
 	return bytes
 }
 
-// beingCreated returns the bytes of the Pods that other models are getting at this moment, and that their status does not
-// count yet. Without them, models that are applied together would each find the memory free. Of two new models, the older
-// one goes first.
+// beingCreated returns the bytes for the Pods that are being created for other models, and that their status does not
+// count yet. Without this, models that are applied together would each find the same memory free. Of two new models,
+// the older one has priority.
 func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
 	for i := range all {
 		other := &all[i]
@@ -84,7 +89,7 @@ func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1a
 			continue
 		}
 		pods := modelinfo.TotalPods(&other.Spec, ptr.Deref(other.Spec.Replicas, 1))
-		// A model that cannot fit even alone will be refused.
+		// Skip a model that would not fit even on its own, because it will be rejected.
 		if wanted := Need(&other.Spec, min(pods, math.MaxInt32)); wanted <= l.room() {
 			bytes += max(wanted-l.used(other), 0)
 		}
@@ -96,8 +101,8 @@ func (l Limit) used(ms *workloadv1alpha1.ModelServing) int64 {
 	return min(Need(&ms.Spec, min(existingPods(ms), math.MaxInt32)), l.room())
 }
 
-// existingPods estimates the Pods of a model from its status. It counts role replicas where the status has them, because
-// status.replicas includes a ServingGroup from its first Pod on.
+// existingPods estimates a model's number of Pods from its status. It prefers the role replica counts, because
+// status.replicas counts a ServingGroup as soon as its first Pod exists.
 func existingPods(ms *workloadv1alpha1.ModelServing) int64 {
 	if len(ms.Status.Roles) == 0 {
 		return modelinfo.TotalPods(&ms.Spec, ms.Status.Replicas)
@@ -123,8 +128,9 @@ func isOlder(a, b *workloadv1alpha1.ModelServing) bool {
 
 func isStarted(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.CurrentRevision != "" }
 
-// isCreatingPods reports whether nothing is known to keep a model from getting its missing Pods. A quota, a policy or a
-// closed queue shows as another reason of Ready once the controller has seen the spec.
+// isCreatingPods reports whether a model's missing Pods are expected to be created, with no known obstacle. Once the
+// controller has seen the spec, a quota, a policy or a closed queue shows up as a different reason on the Ready
+// condition.
 func isCreatingPods(ms *workloadv1alpha1.ModelServing) bool {
 	if ms.DeletionTimestamp != nil || meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		return false

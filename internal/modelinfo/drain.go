@@ -8,13 +8,14 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// The defaults are not in the schema, so that stored objects do not change.
+// These defaults are not in the CRD schema, so that stored objects do not change.
 const (
 	defaultDrainSeconds    = 30
 	defaultMaxDrainSeconds = 600
 )
 
-// DrainSeconds returns the least time that open requests have to finish; 0 for a model without a gatewayRef.
+// DrainSeconds returns the minimum time that in-flight requests get to finish. It returns 0 for a model without a
+// gatewayRef.
 func DrainSeconds(ref *workloadv1alpha1.GatewayReference) int32 {
 	if ref == nil {
 		return 0
@@ -22,8 +23,8 @@ func DrainSeconds(ref *workloadv1alpha1.GatewayReference) int32 {
 	return max(0, ptr.Deref(ref.DrainSeconds, defaultDrainSeconds))
 }
 
-// DrainLimit returns how long a drain waits at most for the open requests that data planes report. It returns 0 if the drain
-// ignores the reports, because draining is turned off or maxDrainSeconds is not above drainSeconds.
+// DrainLimit returns the longest time that a drain waits for the in-flight requests that proxy Pods report. It returns
+// 0 if the drain ignores the reports, because draining is turned off or maxDrainSeconds is not above drainSeconds.
 func DrainLimit(ref *workloadv1alpha1.GatewayReference) time.Duration {
 	if ref == nil || ref.MaxDrainSeconds == nil && DrainSeconds(ref) == 0 {
 		return 0
@@ -34,7 +35,8 @@ func DrainLimit(ref *workloadv1alpha1.GatewayReference) time.Duration {
 	return 0
 }
 
-// DrainingNodes returns the nodes whose drains a ModelServing follows.
+// DrainingNodes returns the nodes that a ModelServing's status tracks as being drained, including the nodes that
+// replicas are being moved off.
 func DrainingNodes(st *workloadv1alpha1.ModelServingStatus) (nodes []string) {
 	for i := range st.Drains {
 		nodes = append(nodes, st.Drains[i].Node)

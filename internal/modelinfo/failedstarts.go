@@ -11,9 +11,10 @@ import (
 // The limits of template.leaveFailingNodes. The planner applies them, and the manager needs them to know when a plan must see
 // other nodes.
 const (
-	// MaxFailedStarts is the number of failed starts on one node after which a replica moves.
+	// MaxFailedStarts is the number of failed startups on one node after which a replica moves to another node.
 	MaxFailedStarts = 3
-	// MaxMoves is how often a replica can move. The count starts again once the replica has served or its revision changes.
+	// MaxMoves is how many times a replica can move to another node. The count resets once the replica has served or
+	// its revision changes.
 	MaxMoves = 3
 )
 
@@ -23,7 +24,8 @@ func LeavesFailingNodes(spec *workloadv1alpha1.ModelServingSpec) bool {
 	return ptr.Deref(spec.Template.LeaveFailingNodes, spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
 }
 
-// MayMoveSoon reports whether a replica lacks only one more failed start, or another node, in order to move.
+// MayMoveSoon reports whether a replica is close to moving to another node: it needs at most one more failed startup,
+// or a node to move to.
 func MayMoveSoon(r *workloadv1alpha1.FailedStartsStatus) bool {
 	isHeld := r.State == workloadv1alpha1.ReasonRevisionUnproven || r.State == workloadv1alpha1.ReasonAnotherReplicaMoves
 	isNearLimit := func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Count >= MaxFailedStarts-1 }
@@ -40,9 +42,10 @@ func NeedsCapacity(r *workloadv1alpha1.FailedStartsStatus) bool {
 	return MayMoveSoon(r) && HasFailedEnough(r) && r.State != workloadv1alpha1.ReasonMoving
 }
 
-// SuspectedNodes returns the nodes on which a replica has failed repeatedly, starting with the most likely cause. That is a
-// node in status.avoidedNodes, because a replica has failed there before, or else the node that failed first. A single failure does
-// not count, because a worker Pod often fails once if it starts before its entry Pod.
+// SuspectedNodes returns the nodes on which a replica has failed repeatedly, with the most likely cause first. Nodes in
+// status.avoidedNodes come first, because a replica has failed there before, followed by the other nodes in the order
+// in which they failed. A single failure does not count, because a worker Pod often fails once if it starts before its
+// entry Pod.
 func SuspectedNodes(failures []workloadv1alpha1.NodeFailuresStatus, avoided []workloadv1alpha1.MoveStatus) []string {
 	var repeated, known []string
 	for _, n := range failures {

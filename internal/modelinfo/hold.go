@@ -6,7 +6,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Both kubectl gangway why and resume tell users how to continue a held rollout.
+// This file contains the advice for continuing a held rollout, which both "kubectl gangway why" and "kubectl gangway
+// resume" print.
 
 // AdviceForFailingRevision returns what a user can do about a ModelServing whose update revision fails requests.
 func AdviceForFailingRevision(ms *workloadv1alpha1.ModelServing) string {
@@ -14,7 +15,8 @@ func AdviceForFailingRevision(ms *workloadv1alpha1.ModelServing) string {
 	return fmt.Sprintf("roll back with kubectl gangway undo %s, or continue the rollout with %s", object, AcceptCommand(object))
 }
 
-// AdviceForSuspect returns what a user can do about a Pod that fails requests that other new Pods serve.
+// AdviceForSuspect returns what a user can do about a suspect Pod: a Pod that fails requests while the other new Pods
+// serve them successfully.
 func AdviceForSuspect(s *workloadv1alpha1.SuspectPod, namespace string) string {
 	cordon := "cordon the faulty node"
 	if len(s.Nodes) == 1 {

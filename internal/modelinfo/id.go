@@ -13,10 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// ID names a model. Where GPUs are counted, it also names what runs the Pods of another tool, such as a Job.
+// ID identifies a model. In GPU accounting, it can also identify another workload that owns Pods, such as a Job.
 type ID struct {
 	Namespace string `json:"namespace"`
-	// Kind is spelled as in an argument of kubectl: "ms", "vllm", or such as "job". APIKind has the spelling of manifests.
+	// Kind is spelled as in a kubectl argument: "ms", "vllm", or another kind such as "job". APIKind returns the
+	// spelling used in manifests.
 	Kind string `json:"kind"`
 	Name string `json:"name"`
 }
@@ -27,13 +28,14 @@ const (
 	VLLMService  = "vllm"
 )
 
-// kinds says how the objects of a cluster refer to each kind of model.
+// kinds maps each short model kind to its API group, its API kind and the label on its Pods.
 var kinds = map[string]struct{ group, apiKind, podLabel string }{
 	ModelServing: {workloadv1alpha1.GroupName, workloadv1alpha1.ModelServingKind, podmeta.LabelModelServing},
 	VLLMService:  {aiinfrav1alpha1.GroupName, aiinfrav1alpha1.VLLMServiceKind, podmeta.LabelVLLMService},
 }
 
-// NewID takes the kind as a manifest spells it, such as "ModelServing". A kind that is no model keeps its spelling.
+// NewID returns an ID, given the kind as spelled in a manifest, such as "ModelServing". A kind that is not a model
+// keeps its spelling.
 func NewID(apiKind, namespace, name string) ID {
 	for short, kind := range kinds {
 		if kind.apiKind == apiKind {
@@ -64,13 +66,13 @@ func (id ID) IsModel() bool { return id.Kind == ModelServing || id.Kind == VLLMS
 // APIKind returns the kind as a manifest spells it, such as "ModelServing".
 func (id ID) APIKind() string { return cmp.Or(kinds[id.Kind].apiKind, id.Kind) }
 
-// Group returns the API group of a model.
+// Group returns the API group of the model's kind, or "" if the ID is not a model.
 func (id ID) Group() string { return kinds[id.Kind].group }
 
-// PodLabel returns the key of the label in which the Pods of a model have the model's name.
+// PodLabel returns the key of the Pod label that holds the model's name.
 func (id ID) PodLabel() string { return kinds[id.Kind].podLabel }
 
-// Compare sorts by namespace, kind and name.
+// Compare orders IDs by namespace, kind and name.
 func (id ID) Compare(other ID) int {
 	return cmp.Or(cmp.Compare(id.Namespace, other.Namespace), cmp.Compare(id.Kind, other.Kind), cmp.Compare(id.Name, other.Name))
 }
@@ -78,7 +80,8 @@ func (id ID) Compare(other ID) int {
 // String returns an argument for kubectl, such as "ms/llama".
 func (id ID) String() string { return id.Kind + "/" + id.Name }
 
-// SeenFrom is String with the ID's namespace, unless the reader is in the same namespace.
+// SeenFrom formats the ID for a reader in the given namespace. It is like String, but appends the ID's namespace if
+// that is different.
 func (id ID) SeenFrom(namespace string) string {
 	if id.Namespace == namespace {
 		return id.String()
@@ -86,14 +89,14 @@ func (id ID) SeenFrom(namespace string) string {
 	return id.String() + " in namespace " + id.Namespace
 }
 
-// Path returns the ID as the console's URLs have it, such as "default/ms/llama".
+// Path returns the ID as it appears in the console's URLs, such as "default/ms/llama".
 func (id ID) Path() string { return path.Join(id.Namespace, id.Kind, id.Name) }
 
-// Key returns the text by which data planes know a model, such as "ModelServing/default/llama". Their Leases store this text,
-// so its form must not change.
+// Key returns the string by which the data plane identifies a model, such as "ModelServing/default/llama". Proxy Pods
+// store it in their Leases, so its format must not change.
 func (id ID) Key() string { return id.APIKind() + "/" + id.Namespace + "/" + id.Name }
 
-// ParseKey reads a Key. It ignores further parts, such as the port in the name of a backend.
+// ParseKey parses the result of Key. It ignores additional segments, such as the port in a backend's name.
 func ParseKey(key string) ID {
 	apiKind, rest, _ := strings.Cut(key, "/")
 	namespace, rest, _ := strings.Cut(rest, "/")

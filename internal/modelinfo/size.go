@@ -22,13 +22,13 @@ func PodsPerGroup(spec *workloadv1alpha1.ModelServingSpec) int64 {
 	return n
 }
 
-// TotalPods returns the number of Pods of all ServingGroups. A group without Pods counts as one Pod, because the controller has
-// work with such a group too.
+// TotalPods returns the number of Pods in all ServingGroups. A group without Pods counts as one Pod, because it still
+// causes work for the controller.
 func TotalPods(spec *workloadv1alpha1.ModelServingSpec, replicas int32) int64 {
 	return multiply(int64(replicas), max(PodsPerGroup(spec), 1))
 }
 
-// multiply returns the product, or math.MaxInt64 if it overflows.
+// multiply returns a times b. It returns math.MaxInt64 on overflow, and 0 if either factor is not positive.
 func multiply(a, b int64) int64 {
 	switch {
 	case a <= 0 || b <= 0:

@@ -1,6 +1,6 @@
-// Package modelinfo says what a model's own object tells, for all programs but the data plane. A model is a ModelServing or a
-// VLLMService. An ID names a model of either kind, and a View has the fields that both kinds share, so only code that does
-// different work for the two kinds needs to tell them apart.
+// Package modelinfo reads information from a model's API object, for every program except the data plane. A model is a
+// ModelServing or a VLLMService. An ID identifies a model of either kind, and a View holds the fields that both kinds
+// share, so most code does not need to tell the kinds apart.
 package modelinfo
 
 import (
@@ -11,7 +11,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// View is a model of either kind, in the types of a ModelServing. It shares memory with the object, so it is only for reading.
+// View presents a ModelServing or a VLLMService through the field types of a ModelServing. It shares memory with the
+// object, so it must not be modified.
 type View struct {
 	ID ID
 	// Object is the ModelServing or VLLMService.
@@ -70,7 +71,8 @@ func convertGatewayRef(ref *aiinfrav1alpha1.GatewayReference) *workloadv1alpha1.
 	}
 }
 
-// ScaleToZero returns gatewayRef.scaleToZero. It returns nil for a model with replicas: 0, which no request may wake.
+// ScaleToZero returns gatewayRef.scaleToZero. It returns nil for a model with replicas: 0, because a request must not
+// activate such a model.
 func (v View) ScaleToZero() *workloadv1alpha1.ScaleToZero {
 	if v.GatewayRef == nil || v.Replicas <= 0 {
 		return nil

@@ -1,5 +1,5 @@
-// Package pki creates the certificates that Gangway issues itself: for its webhooks (certs), and between the programs
-// of its Gateway (gateway/identity).
+// Package pki creates the certificates that Gangway issues itself: for its webhooks (package certs), and for the
+// connections between the Gateway's components (gateway/identity).
 package pki
 
 import (
@@ -23,7 +23,7 @@ const CertManagerAnnotation = "cert-manager.io/certificate-name"
 
 const organization = "gangway"
 
-// Validity is the time in which a certificate is valid.
+// Validity is the period during which a certificate is valid.
 type Validity struct{ From, Until time.Time }
 
 // CA is a certificate authority.
@@ -41,8 +41,8 @@ func NewCA(commonName string, validity Validity) (CA, error) {
 	return signCA(&x509.Certificate{Subject: subject(commonName)}, key, validity)
 }
 
-// Renew returns a CA with the same key and name. Certificates of the earlier one are valid with it, and the other way
-// round.
+// Renew returns a CA with the same key and name, and a new validity period. Certificates issued by either CA can be
+// verified with the other.
 func (ca CA) Renew(validity Validity) (CA, error) {
 	return signCA(&x509.Certificate{RawSubject: ca.Certificate.RawSubject, SubjectKeyId: ca.Certificate.SubjectKeyId}, ca.Key, validity)
 }
@@ -71,11 +71,11 @@ type Leaf struct {
 	Hosts []string
 	// URIs identify a client.
 	URIs []*url.URL
-	// Validity is shortened to that of the CA.
+	// Validity is shortened if it would end after the CA expires.
 	Validity Validity
 }
 
-// Issue returns a certificate and its new key, both in PEM.
+// Issue generates a key and signs a certificate for it. It returns both in PEM format.
 func (ca CA) Issue(leaf Leaf) (certificate, key []byte, err error) {
 	private, err := newKey()
 	if err != nil {
@@ -116,7 +116,7 @@ func (ca CA) Issue(leaf Leaf) (certificate, key []byte, err error) {
 	return certificate, key, nil
 }
 
-// RenewAt returns the time at which two thirds of the validity have passed.
+// RenewAt returns when a certificate should be renewed, which is after two thirds of its validity period.
 func RenewAt(certificate *x509.Certificate) time.Time {
 	return certificate.NotAfter.Add(-certificate.NotAfter.Sub(certificate.NotBefore) / 3)
 }

@@ -1,5 +1,5 @@
-// Package podmeta has the names, labels and annotations that the gang schedulers and the Pod plugins share with the planner.
-// Package plan/names documents them, and has all others.
+// Package podmeta defines the names, labels and annotations that the gang schedulers and the Pod plugins share with the
+// planner. Package plan/names documents them, and defines all the others.
 package podmeta
 
 import (
@@ -11,7 +11,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// The labels that place an object in its ModelServing.
+// The labels that identify an object's ModelServing, ServingGroup, role and revision.
 const (
 	LabelPrefix           = "modelserving.volcano.sh/"
 	LabelModelServing     = LabelPrefix + "name"
@@ -25,17 +25,17 @@ const (
 // LabelVLLMService holds the name of a VLLMService on its Pods.
 const LabelVLLMService = "gangway.dev/vllmservice"
 
-// The variables that place a Pod in its role replica.
+// The environment variables that tell a Pod its position in its role replica.
 const (
 	EnvEntryAddress = "ENTRY_ADDRESS"
 	EnvGroupSize    = "GROUP_SIZE"
 	EnvWorkerIndex  = "WORKER_INDEX"
 )
 
-// DefaultPort is vLLM's. Requests go there if neither the route nor the Pod names a port.
+// DefaultPort is vLLM's default port. Requests go to it if neither the route nor the Pod specifies a port.
 const DefaultPort int32 = 8000
 
-// What Volcano reads.
+// Volcano's scheduler name, and the labels and annotations that Volcano reads.
 const (
 	SchedulerVolcano    = "volcano"
 	LabelModelInfer     = "modelinfer.volcano.sh/name"
@@ -44,7 +44,7 @@ const (
 	AnnotationQueue     = "scheduling.volcano.sh/queue-name"
 )
 
-// Group returns the name of a ServingGroup, and of its main gang.
+// Group returns the name of a ServingGroup, which is also the name of its main gang.
 func Group(modelServing string, ordinal int) string {
 	return modelServing + "-" + strconv.Itoa(ordinal)
 }
@@ -52,14 +52,16 @@ func Group(modelServing string, ordinal int) string {
 // RoleReplica returns the ID of a role replica.
 func RoleReplica(role string, ordinal int) string { return role + "-" + strconv.Itoa(ordinal) }
 
-// ReplicaGang returns the name of a gang that has only one role replica.
+// ReplicaGang returns the name of a gang that consists of a single role replica.
 func ReplicaGang(group, roleID string) string { return group + "-" + roleID }
 
-// ReplicaWorkload is ReplicaGang for Kueue. A model's name cannot contain a dot, so replica server-1 of ServingGroup llm-0 does not
-// share a name with ServingGroup 1 of the model llm-0-server. Kueue would merge the two Pod groups and delete the excess Pods.
+// ReplicaWorkload returns the name of a Kueue Pod group that consists of a single role replica. Unlike ReplicaGang, it
+// joins with a dot, which a model's name cannot contain. Otherwise replica server-1 of ServingGroup llm-0 would share a
+// name with ServingGroup 1 of the model llm-0-server, and Kueue would merge the two Pod groups and delete the excess
+// Pods.
 func ReplicaWorkload(group, roleID string) string { return group + "." + roleID }
 
-// GroupOfGang returns the ordinal of the ServingGroup to which the name of a gang belongs.
+// GroupOfGang parses a gang's name, and returns the ordinal of the ServingGroup that the gang belongs to.
 func GroupOfGang(modelServing, gang string) (ordinal int, ok bool) {
 	rest, ok := strings.CutPrefix(gang, modelServing+"-")
 	digits := rest
@@ -70,7 +72,7 @@ func GroupOfGang(modelServing, gang string) (ordinal int, ok bool) {
 	return ordinal, ok && err == nil && strconv.Itoa(ordinal) == digits
 }
 
-// OwnerReference makes a ModelServing the controller of an object.
+// OwnerReference returns an owner reference that makes the ModelServing the controller of an object.
 func OwnerReference(ms *workloadv1alpha1.ModelServing) metav1.OwnerReference {
 	return *metav1.NewControllerRef(ms, workloadv1alpha1.GroupVersion.WithKind("ModelServing"))
 }

@@ -7,9 +7,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AnnotationSourceContext contains the engineplugin.Source that a revision was last used for, without its roles. It is set only if
-// the revision's data has a different source. This happens after a gatewayRef edit that changed no Pod, and if the release that
-// created the revision ignored the plugins.
+// AnnotationSourceContext, on a ControllerRevision, contains the engineplugin.Source that the revision was last used
+// for, without its roles. It is set only if the revision's data has a different source. That happens after a gatewayRef
+// edit that did not change any Pod, or if the release that created the revision ignored the plugins.
 const AnnotationSourceContext = "gangway.dev/source-context"
 
 // AlternativeRevision returns the n-th name to try when a ControllerRevision's name is taken by another owner's object.

@@ -1,4 +1,4 @@
-// Package suggest finds the name that a user probably meant.
+// Package suggest finds the name that a user probably meant, for "did you mean" hints.
 package suggest
 
 import (
@@ -8,13 +8,15 @@ import (
 )
 
 const (
-	// maxLength is the length to which names are compared. The time of a comparison grows with the square of the length.
+	// maxLength is how many bytes of each name are compared. The cost of a comparison grows with the square of the
+	// length.
 	maxLength = 64
 	// maxCandidates limits the number of comparisons.
 	maxCandidates = 1000
 )
 
-// Name returns the candidate that is most similar to name, whatever their case. ok is false if more than half of the longer name differs.
+// Name returns the candidate that is most similar to name, ignoring case. ok is false if more than half of the longer
+// name differs.
 func Name(name string, candidates []string) (candidate string, ok bool) {
 	name = clip(name)
 	best, bestDistance := "", -1

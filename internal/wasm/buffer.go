@@ -8,14 +8,15 @@ import (
 
 const bufferVMConfiguration, bufferPluginConfiguration = 6, 7
 
-// buffer is the part of a body that a plugin sees.
+// buffer holds the part of a request or response body that a plugin can currently read and edit.
 type buffer struct {
-	// received is never changed, so that it can still be forwarded after a failure.
+	// received is the original data, and edited is the plugin's version. received is never modified, so that it can
+	// still be forwarded if the plugin fails.
 	received, edited []byte
 	open, changed    bool
-	// held says that received is a copy.
+	// retained is true if received is the buffer's own copy, rather than borrowed from the caller.
 	held bool
-	// charged is its account in the Budget.
+	// charged is the number of bytes that the buffer has charged to the Budget.
 	charged int64
 }
 
@@ -26,7 +27,7 @@ func (b *buffer) content() []byte {
 	return b.received
 }
 
-// charge accounts for the copies, and for what is about to be added to them.
+// charge updates the Budget to cover the data that the buffer owns, plus the number of bytes about to be added.
 func (b *buffer) charge(budget Budget, added int) error {
 	size := int64(len(b.edited) + added)
 	if b.held {
@@ -39,7 +40,8 @@ func (b *buffer) charge(budget Budget, added int) error {
 	return err
 }
 
-// add borrows a part of the body until hold or free.
+// add appends a chunk of the body to a retained buffer. Otherwise it borrows the chunk without copying, until retain or
+// free is called.
 func (b *buffer) add(part []byte) {
 	if b.open = true; !b.held {
 		b.received = part
@@ -57,7 +59,8 @@ func (b *buffer) hold(budget Budget) error {
 	return b.charge(budget, 0)
 }
 
-// take returns what is to be forwarded. It stays charged until free.
+// take empties the buffer and returns the data to forward, ignoring the plugin's edits if original is true. The memory
+// stays charged to the Budget until free is called.
 func (b *buffer) take(original bool) (data []byte, changed bool) {
 	b.changed = b.changed && !original
 	data, changed = b.content(), b.changed
@@ -67,7 +70,7 @@ func (b *buffer) take(original bool) (data []byte, changed bool) {
 
 func (b *buffer) free(budget Budget) {
 	if b.charged > 0 {
-		_ = budget.Resize(b.charged, 0) // It shrinks.
+		_ = budget.Resize(b.charged, 0) // Shrinking cannot fail.
 	}
 	*b = buffer{}
 }
@@ -84,7 +87,7 @@ func (in *instance) buffer(kind uint64) ([]byte, status) {
 	return nil, statusNotFound
 }
 
-// span returns the bounds of a part, cut to the length of the data.
+// span converts a start and size from a plugin into slice bounds, clamped to the length of data.
 func span(data []byte, start, size uint64) (from, to int) {
 	start, size = uint64(uint32(start)), uint64(uint32(size))
 	return int(min(start, uint64(len(data)))), int(min(start+size, uint64(len(data))))
@@ -119,7 +122,7 @@ func (in *instance) setBuffer(a []uint64) status {
 	b, data := &m.body, m.body.content()
 	from, to := span(data, a[1], a[2])
 	if err := b.charge(in.stream.Budget, len(data)-(to-from)+len(value)-len(b.edited)); err != nil {
-		// That is no fault of the plugin, so the request ends also with failOpen.
+		// Exceeding the Budget is not a plugin failure, so the request ends even with failOpen.
 		in.stream.end(err)
 		return statusOK
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 )
 
-// callback is a function that a module can export.
+// callback identifies a function that a module can export for the host to call.
 type callback uint8
 
 const (
@@ -51,7 +51,7 @@ var callbacks = [...]struct{ name, signature string }{
 	onDelete:           {"proxy_on_delete", "i:"},
 }
 
-// signature returns PARAMETERS:RESULTS, with i for i32 and I for i64.
+// signature returns a function's type as PARAMETERS:RESULTS, with i for i32 and I for i64.
 func signature(f api.FunctionDefinition) string {
 	letters := func(types []api.ValueType) (s []byte) {
 		for _, t := range types {

@@ -11,16 +11,16 @@ import (
 	"golang.org/x/net/http/httpguts"
 )
 
-// maxHeadersSize limits what a plugin can add to the headers of a message, in their serialized form. What was received
-// does not count, because the data plane has admitted it.
+// maxHeadersSize limits how many bytes a plugin can add to a message's serialized headers. The received headers do not
+// count, because the data plane has already accepted them.
 const maxHeadersSize = 128 << 10
 
 type field struct{ name, value string }
 
-// size includes two lengths and two terminators.
+// size returns the field's serialized size, which includes two 4-byte lengths and two terminators.
 func (f field) size() int { return len(f.name) + len(f.value) + 10 }
 
-// valid reports whether the field can be sent, and cannot become a second field or request.
+// valid reports whether the header field is safe to send, so that it cannot inject another field or request.
 func (f field) valid() bool {
 	switch f.name {
 	case ":method", ":scheme":
@@ -39,11 +39,12 @@ func (f field) valid() bool {
 
 func isFinal(code int) bool { return 200 <= code && code <= 599 }
 
-// headers are the plugin's own copy, because a timer can use them while the request is on its way.
+// headers is the plugin's own copy of a message's headers. It is a copy because a timer callback can access it while
+// the request is being forwarded.
 type headers struct {
 	fields  []field
 	changed bool
-	// received is their size before the plugin.
+	// received is the serialized size of the headers before the plugin changed them.
 	received int
 }
 
@@ -61,7 +62,8 @@ func newHeaders(h http.Header, pseudo ...field) headers {
 
 func (h *headers) limit() int { return h.received + maxHeadersSize }
 
-// copyTo replaces the values in a map. Keys without any stay: they turn off defaults of net/http.
+// copyTo replaces the contents of an http.Header with the plugin's headers, except pseudo-headers. Keys without values
+// are kept, because they suppress net/http's default headers.
 func (h *headers) copyTo(to http.Header) {
 	for name, values := range to {
 		if len(values) > 0 {
@@ -82,7 +84,7 @@ func (h *headers) copyTo(to http.Header) {
 	}
 }
 
-// canonical returns a name as net/http has it. As in Envoy, host is another name for :authority.
+// canonical returns a header name in net/http's canonical form. As in Envoy, host is another name for :authority.
 func canonical(name []byte) string {
 	if s := http.CanonicalHeaderKey(string(name)); s != "Host" {
 		return s
@@ -90,7 +92,7 @@ func canonical(name []byte) string {
 	return ":authority"
 }
 
-// get returns the first value of a canonical name.
+// get returns the first value of a header. name must be in canonical form.
 func (h *headers) get(name string) (string, bool) {
 	for _, f := range h.fields {
 		if f.name == name {
@@ -148,7 +150,8 @@ func parseHeaders(b []byte) (h headers, ok bool) {
 	return h, true
 }
 
-// withHeaders resolves the first argument of a host function: the headers or trailers of the request or the response.
+// withHeaders wraps f as a host function whose first argument selects the headers or trailers of the request or the
+// response.
 func withHeaders(f func(*instance, *headers, []uint64) status) func(*instance, []uint64) status {
 	return func(in *instance, a []uint64) status {
 		s := in.stream

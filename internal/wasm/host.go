@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// fuel is what a module gets between two looks at the clock.
+	// fuel is how much metered work a module may do between two checks of its time limit.
 	fuel     = 1 << 20 / meter.BytesPerFuel
 	maxStack = 8 << 20
 
@@ -22,7 +22,8 @@ const (
 	logsPerSecond, maxLogSize                                   = 100, 4 << 10
 )
 
-// hostFunction is a function that a module can import. Without a signature, it fits all that return a status.
+// hostFunction is a function that a module can import. If its signature is empty, it matches any import that returns a
+// status.
 type hostFunction struct {
 	signature string
 	call      func(in *instance, args []uint64) status
@@ -38,7 +39,7 @@ var proxyFunctions = map[string]hostFunction{
 	"proxy_get_current_time_nanoseconds": {"i:i", (*instance).getTime},
 	"proxy_set_tick_period_milliseconds": {"i:i", (*instance).setTimer},
 	"proxy_set_effective_context":        {"i:i", (*instance).setContext},
-	"proxy_done":                         always(statusOK), // No context waits for it.
+	"proxy_done":                         always(statusOK), // This is a no-op, because the host never waits for a context to finish.
 	"proxy_get_buffer_bytes":             {"iiiii:i", (*instance).getBuffer},
 	"proxy_get_buffer_status":            {"iii:i", (*instance).getBufferStatus},
 	"proxy_set_buffer_bytes":             {"iiiii:i", (*instance).setBuffer},
@@ -61,7 +62,7 @@ var proxyFunctions = map[string]hostFunction{
 	"proxy_record_metric":                {"iI:i", withMetric((*instance).recordMetric)},
 	"proxy_get_metric":                   {"ii:i", withMetric((*instance).getMetric)},
 
-	// Plugins have no network and no queues.
+	// Plugins cannot use the network or shared queues.
 	"proxy_http_call":             always(statusInternalFailure),
 	"proxy_grpc_call":             always(statusInternalFailure),
 	"proxy_grpc_stream":           always(statusInternalFailure),
@@ -75,7 +76,7 @@ var proxyFunctions = map[string]hostFunction{
 	"proxy_dequeue_shared_queue":  always(statusNotFound),
 	"proxy_call_foreign_function": always(statusNotFound),
 
-	// Compilers add these.
+	// These imports are not part of the ABI, but compilers add them.
 	"abort":                           {"iiii:", (*instance).exit},
 	"emscripten_notify_memory_growth": {"i:", always(statusOK).call},
 }
@@ -96,7 +97,7 @@ func findHostFunction(module, name string) (f hostFunction, ok bool) {
 	return f, ok
 }
 
-// link provides the functions that the module imports.
+// link registers the host functions that the module imports. It fails for an unknown import or a wrong signature.
 func (m *Module) link(ctx context.Context) error {
 	modules := map[string]wazero.HostModuleBuilder{}
 	for _, imported := range m.compiled.ImportedFunctions() {

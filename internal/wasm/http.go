@@ -8,14 +8,14 @@ import (
 	"strconv"
 )
 
-// ReadsRequestBodies reports whether the module has a callback for them.
+// ReadsRequestBodies reports whether the module exports a callback for request bodies.
 func (p *Plugin) ReadsRequestBodies() bool { return p.readsRequestBodies }
 
-// ChangesBodies reports whether a body can have another length after the plugin.
+// ChangesBodies reports whether the plugin is able to edit bodies, which can change their length.
 func (p *Plugin) ChangesBodies() bool { return p.module.changesBodies }
 
-// Request shows the headers of a request to the plugin, and applies its changes. Without notify, it is not called, but
-// can read them later.
+// Request passes a request's headers to the plugin, and applies its changes. If notify is false, the plugin is not
+// called, but can still read the headers in later callbacks.
 func (s *Stream) Request(r *http.Request, notify bool) error {
 	s.ctx, s.source, s.protocol, s.tls = r.Context(), r.RemoteAddr, r.Proto, r.TLS
 	if s.target = s.Path; r.URL.RawQuery != "" {
@@ -33,7 +33,8 @@ func (s *Stream) Request(r *http.Request, notify bool) error {
 	return s.err
 }
 
-// RequestBody shows a complete body to the plugin, which can still change the headers.
+// RequestBody passes a complete request body to the plugin, and returns the body to forward. The plugin can still
+// change the request's headers.
 func (s *Stream) RequestBody(r *http.Request, body []byte) (result []byte, changed bool, err error) {
 	s.in.slot.Lock()
 	defer s.in.slot.Unlock()
@@ -46,12 +47,13 @@ func (s *Stream) RequestBody(r *http.Request, body []byte) (result []byte, chang
 	return result, changed, s.err
 }
 
-// StreamRequestBody returns a body that passes the plugin in parts, as it is read.
+// StreamRequestBody wraps a request body so that each chunk passes through the plugin as it is read.
 func (s *Stream) StreamRequestBody(body io.ReadCloser) io.ReadCloser {
 	return &filter{ReadCloser: body, stream: s, message: &s.request, callback: onRequestBody}
 }
 
-// changeRequest gives the request a new URL if the plugin has changed its path.
+// changeRequest applies the plugin's header changes to a request. If the plugin changed the path, the request gets a
+// new URL.
 func (s *Stream) changeRequest(r *http.Request) {
 	h := &s.request.headers
 	if !h.changed || s.skipped {
@@ -67,13 +69,14 @@ func (s *Stream) changeRequest(r *http.Request) {
 			r.Method = f.value
 		case f.name == ":path" && f.value != s.target:
 			s.target = f.value
-			r.URL, _ = url.ParseRequestURI(f.value) // The field is valid.
+			r.URL, _ = url.ParseRequestURI(f.value) // The field has already been validated.
 		}
 	}
 }
 
-// Response shows the headers of a response, its body or both to the plugin, and applies its changes. The first part of a
-// body with a length passes before Response returns, so that the plugin can still reply instead.
+// Response passes a response's headers, its body or both to the plugin, and applies its changes. If the body has a
+// known length, its first chunk is processed before Response returns, so that the plugin can still send its own reply
+// instead.
 func (s *Stream) Response(r *http.Response, headers, body bool) error {
 	if !headers && !body && s.in == nil {
 		return nil
@@ -107,23 +110,23 @@ func (s *Stream) Response(r *http.Response, headers, body bool) error {
 	if m.headers.changed && !s.skipped {
 		m.headers.copyTo(r.Header)
 		if code, ok := m.headers.get(":status"); ok && !switched {
-			r.StatusCode, _ = strconv.Atoi(code) // The field is valid.
+			r.StatusCode, _ = strconv.Atoi(code) // The field has already been validated.
 		}
 	}
-	// The length is that of the body, whatever the plugin says.
+	// Content-Length must match the body, regardless of what the plugin set.
 	if r.Header["Content-Length"] = length; length == nil {
 		delete(r.Header, "Content-Length")
 	}
 	return s.err
 }
 
-// filter passes a body through a plugin.
+// filter is a reader that passes a body through a plugin.
 type filter struct {
 	io.ReadCloser
 	stream   *Stream
 	message  *message
 	callback callback
-	// response is nil for a request.
+	// response is the response whose body is filtered, or nil for a request body.
 	response *http.Response
 
 	passed []byte
@@ -143,7 +146,8 @@ func (f *filter) Read(p []byte) (int, error) {
 	return n, f.err
 }
 
-// fill reads until the plugin lets something pass, which can be in scratch.
+// fill reads from the body until the plugin releases some data, or an error occurs. f.passed may then point into
+// scratch.
 func (f *filter) fill(scratch []byte) {
 	for len(f.passed) == 0 && f.err == nil {
 		var n int

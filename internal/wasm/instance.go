@@ -12,17 +12,17 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// rootContext is the ID of the context that belongs to no request.
+// rootContext is the ID of the proxy-wasm root context, which does not belong to any request.
 const rootContext = 1
 
-// ErrFailed is in all errors that are the fault of a running plugin.
+// ErrFailed is wrapped by every error that a running plugin causes.
 var ErrFailed = errors.New("the plugin failed")
 
-// instance is a running module. All methods require the lock of its slot.
+// instance is a running copy of a plugin's module. All of its methods require the lock of its slot.
 type instance struct {
 	plugin *Plugin
 	slot   *slot
-	// ctx leads host functions to the instance.
+	// ctx carries the instance, so that host functions can find it.
 	ctx       context.Context
 	module    api.Module
 	memory    linearMemory
@@ -30,26 +30,28 @@ type instance struct {
 	stack     [3]uint64
 	watch     stopwatch
 	warmUp    warmUp
-	// err is why the instance has ended.
+	// err is the reason why the instance has ended, or nil while it is running.
 	err error
-	// complaint is the last error that the current callback has logged. SDKs report their panics so.
+	// lastLoggedError is the last error that the current callback has logged. SDKs report panics this way.
 	complaint string
-	// refusal is why the host has last refused a call of the current callback. Most plugins panic then, and may log nothing.
+	// rejection is why the host last rejected a call from the current callback. Most plugins panic after a rejection,
+	// and may not log anything.
 	refusal error
-	// stderr is logged after the callback, because Go prints a panic word by word.
+	// stderr buffers the module's standard error until the callback ends, because Go prints a panic word by word.
 	stderr []byte
 
 	started, allocating, configuring bool
 
 	journal journal
-	// replay has the steps that are left during a replay. Otherwise it is nil.
+	// replay holds the remaining journal steps during a replay, and is nil otherwise.
 	replay []step
-	// restored says that a callback has failed. The cause can be in its memory, such as a leak, so it is replaced soon.
+	// restored is true if a callback has failed and the instance was rolled back. The cause, such as a leak, may still
+	// be in its memory, so the instance is replaced soon.
 	restored bool
 
 	streams map[uint32]*Stream
 	lastID  uint32
-	// stream is the effective context, or nil for the root context.
+	// stream is the request that host functions act on (the ABI's effective context), or nil for the root context.
 	stream     *Stream
 	properties properties
 
@@ -59,7 +61,8 @@ type instance struct {
 
 type instanceKey struct{}
 
-// start returns a new instance, which may have ended already.
+// start creates and initializes an instance. If that fails, the returned instance has already ended, and its err is
+// set.
 func start(p *Plugin, s *slot) *instance {
 	in := &instance{plugin: p, slot: s, streams: map[uint32]*Stream{}, lastID: rootContext}
 	in.ctx = experimental.WithMemoryAllocator(context.WithValue(context.Background(), instanceKey{}, in), &in.memory)
@@ -102,7 +105,8 @@ func (in *instance) agrees(c callback, size int) bool {
 	return in.err == nil
 }
 
-// bind is also called by host functions, because a module can use them while it is instantiated.
+// bind attaches the instantiated module, and looks up its callbacks. Host functions call it too, because a module can
+// call them while it is being instantiated.
 func (in *instance) bind(m api.Module) {
 	if in.module != nil {
 		return
@@ -116,7 +120,8 @@ func (in *instance) bind(m api.Module) {
 	}
 }
 
-// call returns the result of a callback, or 0 if it fails, the module lacks it or the instance has ended.
+// call runs a callback and returns its result. It returns 0 if the callback fails, the module does not export it, or
+// the instance has ended. After a failure, the instance is either rolled back or ended.
 func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
 	if in.functions[c] == nil {
 		return 0
@@ -169,7 +174,8 @@ func (in *instance) run(call step, limit time.Duration) error {
 	return err
 }
 
-// blame fails the requests that depend on a callback that was undone.
+// failAffectedStreams fails the requests that depend on a callback that was rolled back: the callback's own request or,
+// if it has none, all paused requests.
 func (in *instance) blame(c callback, s *Stream, err error) {
 	if s != nil {
 		if s.fail(err); c == onContextCreate {
@@ -177,7 +183,7 @@ func (in *instance) blame(c callback, s *Stream, err error) {
 		}
 		return
 	}
-	// The timer would fail again, from the same state.
+	// Stop the timer, because its callback would fail again from the same state.
 	in.setTickPeriod(0)
 	for _, s := range in.streams {
 		if s.request.waiting != nil || s.response.waiting != nil {
@@ -186,16 +192,16 @@ func (in *instance) blame(c callback, s *Stream, err error) {
 	}
 }
 
-// crash is why a plugin has failed.
+// crash is an error that describes a plugin's failure. It wraps ErrFailed.
 type crash string
 
 func (c crash) Error() string { return string(c) }
 
 func (crash) Unwrap() error { return ErrFailed }
 
-// report logs a failure, and returns it as a crash.
+// report logs a plugin failure, subject to a rate limit, and returns it as an error that wraps ErrFailed.
 func (in *instance) report(during string, err error) error {
-	text, _, _ := strings.Cut(err.Error(), "\n") // A stack trace follows.
+	text, _, _ := strings.Cut(err.Error(), "\n") // Drop the stack trace that follows the first line.
 	err = crash(during + ": " + strings.TrimSuffix(text, " (recovered by wazero)"))
 	if in.refusal != nil {
 		err = fmt.Errorf("%w, after %w", err, in.refusal)
@@ -209,7 +215,7 @@ func (in *instance) report(during string, err error) error {
 	return err
 }
 
-// end frees the memory of the instance. Its requests fail at their next callback.
+// end stops the instance and frees its memory. Its requests fail at their next callback.
 func (in *instance) end(err error) {
 	for _, s := range in.streams {
 		s.wake()
@@ -221,16 +227,17 @@ func (in *instance) end(err error) {
 
 func (in *instance) closeModule() {
 	if in.module != nil {
-		_ = in.module.Close(in.ctx) // It has no files.
+		_ = in.module.Close(in.ctx) // Closing cannot fail, because the module has no open files.
 	}
 	in.module, in.allocating = nil, false
 	clear(in.functions[:])
 }
 
-// grown reports whether large bodies have taken more memory than other instances can have. A module cannot return any.
+// grown reports whether large bodies have made the instance's memory exceed the limit for ordinary instances. A
+// WebAssembly module cannot release memory.
 func (in *instance) grown() bool { return int64(len(in.memory.bytes)) > in.plugin.config.MaxMemory }
 
-// forget removes the context of a request.
+// forget runs a request's final callbacks, and removes its context from the instance.
 func (in *instance) forget(s *Stream) {
 	if in.streams[s.id] == s {
 		for _, c := range [...]callback{onDone, onLog, onDelete} {
@@ -241,7 +248,8 @@ func (in *instance) forget(s *Stream) {
 	in.endIfSpent()
 }
 
-// endIfSpent ends an instance without requests if a new one is better, or none is needed. Until then, its Module keeps it.
+// endIfSpent ends an instance that has no requests if it should be replaced, has grown too large, or belongs to a
+// retired plugin. Until an instance ends, its Module keeps it in memory.
 func (in *instance) endIfSpent() {
 	if spent := in.needsReplacement() || in.grown() || in.plugin.retired.Load(); spent && len(in.streams) == 0 && in.err == nil {
 		in.end(ErrClosed)

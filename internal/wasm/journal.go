@@ -7,37 +7,39 @@ import (
 	"github.com/tetratelabs/wazero/api"
 )
 
-// A module cannot go on after a trap: Go's runtime has ended, and Rust's cells stay borrowed. But its memory is the only
-// place with the state of the other requests. WebAssembly is deterministic, so a new module gets to the state before the
-// failed callback from an earlier copy, if the host repeats its own answers since then.
+// This file rolls an instance back after a failed callback. A module cannot continue after a trap: Go's runtime has
+// exited, and Rust's cells stay borrowed. However, its memory holds the only copy of the other requests' state.
+// WebAssembly is deterministic, so a new module can reach the state before the failed callback by starting from a
+// checkpoint, while the host replays its calls and results since then.
 
 const (
-	// A journal is full at a quarter of the size of the memory, or after callbacks of 4 ms for each MiB of it. So copies take a
-	// small part of the time, and a replay is short.
+	// A journal is full when it reaches a quarter of the module's memory size, or after its callbacks have run for 4 ms
+	// per MiB of that memory. This keeps checkpoints to a small fraction of the run time, and replays short.
 	memoryPerRoom, timePerRoom = 4, 16 * time.Nanosecond
 	stepSize                   = 16
 )
 
 var errDiverged = errors.New("it behaved differently when its calls were replayed")
 
-// journal is a checkpoint of a module, and all that the host has done to it since.
+// journal is a checkpoint of a module's state, and a record of everything that the host has done to the module since.
 type journal struct {
 	memory  []byte
 	globals []uint64
 	steps   []step
-	// data has the bytes of the steps that write.
+	// data holds the bytes written by the stepWrite steps.
 	data []byte
-	// room is what is left of its size. Without any, it has no later steps, and needs a new checkpoint.
+	// remaining is the journal's unused capacity in bytes. At 0, the journal stops recording steps and needs a new
+	// checkpoint.
 	room int
 }
 
 type stepKind uint8
 
 const (
-	stepCall     stepKind = iota // The arguments of the callback.
-	stepAllocate                 // The size.
-	stepWrite                    // The address, and the bounds in data.
-	stepReturn                   // The result of a host function.
+	stepCall     stepKind = iota // args holds the callback's arguments.
+	stepAllocate                 // args holds the allocation size.
+	stepWrite                    // args holds the address, and the bounds in journal.data.
+	stepReturn                   // args holds the result of a host function.
 )
 
 type step struct {
@@ -64,8 +66,8 @@ func (j *journal) addWrite(address uint32, data []byte) {
 	}
 }
 
-// checkpoint begins the journal again. Between callbacks, a module has no state but its memory and its globals: compilers
-// do not change tables.
+// checkpoint copies the module's state and restarts the journal. Between callbacks, that state consists only of the
+// memory and the globals, because compiled code does not change tables.
 func (in *instance) checkpoint() {
 	j := &in.journal
 	j.memory = append(j.memory[:0], in.memory.bytes...)
@@ -75,7 +77,8 @@ func (in *instance) checkpoint() {
 	}
 }
 
-// restore replaces the module by one that has taken the first steps of the journal.
+// restore replaces the module with a new one, loads the checkpoint into it, and replays the given number of journal
+// steps.
 func (in *instance) restore(steps int) error {
 	j := &in.journal
 	j.room = 0
@@ -113,7 +116,8 @@ func (in *instance) nextStep() (s step) {
 	return s
 }
 
-// repeatHostCall stands in for a host function during a replay, so that nothing outside of the module happens twice.
+// repeatHostCall replays a host function's recorded effects and result instead of calling it, so that side effects
+// outside the module do not happen twice.
 func (in *instance) repeatHostCall() status {
 	for {
 		switch s := in.nextStep(); s.kind {

@@ -8,10 +8,11 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// All access to the memory of a module is in this file. Addresses and sizes are arguments of host functions, whose upper
-// 32 bits are undefined.
+// This file contains the accessors for a module's memory. Addresses and sizes arrive as host function arguments, whose
+// upper 32 bits are undefined.
 
-// linearMemory gives each instance its own limit, which a runtime has only for all.
+// linearMemory is an instance's WebAssembly memory. It enforces a per-instance limit, because a wazero runtime has only
+// one limit for all instances.
 type linearMemory struct {
 	bytes []byte
 	limit int64
@@ -29,7 +30,8 @@ func (m *linearMemory) Reallocate(size uint64) []byte {
 	if size > uint64(m.limit) {
 		return nil
 	}
-	// The copy takes as long as all earlier requests have made it.
+	// The copy does not count against the time limit, because its duration depends on how much memory earlier requests
+	// have used.
 	m.watch.exempt(func() { m.bytes = slices.Grow(m.bytes, int(size)-len(m.bytes))[:size] })
 	return m.bytes
 }
@@ -37,12 +39,13 @@ func (m *linearMemory) Reallocate(size uint64) []byte {
 // Free implements experimental.LinearMemory.
 func (m *linearMemory) Free() { m.bytes = nil }
 
-// view returns a part of the memory to read. It is valid until the module runs again, which includes give.
+// view returns a range of the module's memory for reading, without copying it. The slice is valid until the module runs
+// again, which a call to give can cause.
 func (in *instance) view(address, size uint64) ([]byte, bool) {
 	return in.module.Memory().Read(uint32(address), uint32(size))
 }
 
-// views returns the two parts that the first four arguments describe.
+// views returns the two memory ranges described by the first four arguments, which are two pairs of address and size.
 func (in *instance) views(a []uint64) (first, second []byte, ok bool) {
 	if first, ok = in.view(a[0], a[1]); ok {
 		second, ok = in.view(a[2], a[3])
@@ -50,7 +53,8 @@ func (in *instance) views(a []uint64) (first, second []byte, ok bool) {
 	return first, second, ok
 }
 
-// put is the only way to change the memory, because the journal needs each change.
+// put writes data to the module's memory. Host functions must write only through put, because the journal has to record
+// every change.
 func put[T string | []byte](in *instance, address uint64, data T) status {
 	b, ok := in.view(address, uint64(len(data)))
 	if !ok {
@@ -69,11 +73,12 @@ func (in *instance) put64(address, v uint64) status {
 	return put(in, address, binary.LittleEndian.AppendUint64(make([]byte, 0, 8), v))
 }
 
-// give copies data to memory that the module allocates, and stores its address and size.
+// give returns data to the module. It copies data into memory that the module allocates, and writes the address to
+// addressAt and the size to sizeAt.
 func give[T string | []byte](in *instance, data T, addressAt, sizeAt uint64) status {
 	var address uint32
-	// Most SDKs pass a null pointer, which stands for no data. That of AssemblyScript passes its last buffer, and reads an
-	// empty configuration from the one that it gets back.
+	// Most SDKs pass a null pointer, and accept a null result for empty data. The AssemblyScript SDK passes its
+	// previous buffer, and needs a real buffer back even for an empty configuration.
 	if last, _ := in.module.Memory().ReadUint32Le(uint32(addressAt)); len(data) > 0 || last != 0 && in.configuring {
 		address = in.allocate(len(data))
 		if result := put(in, uint64(address), data); result != statusOK {
@@ -83,10 +88,11 @@ func give[T string | []byte](in *instance, data T, addressAt, sizeAt uint64) sta
 	return max(in.put32(addressAt, address), in.put32(sizeAt, uint32(len(data))))
 }
 
-// allocate ends the callback if the module has no memory. SDKs take an error for an empty value, and would let a body pass unread.
+// allocate calls the module's allocator and returns the address. If allocation fails, it aborts the callback instead of
+// returning an error, because SDKs treat an error as an empty value and would let a body pass unread.
 func (in *instance) allocate(size int) uint32 {
 	if in.allocating {
-		// Both calls would use the same stack.
+		// A nested allocation would use the same stack as the outer one.
 		panic(errors.New("its allocator called a host function that allocates"))
 	}
 	in.journal.add(step{kind: stepAllocate, args: [3]uint32{uint32(size)}})

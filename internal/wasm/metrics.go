@@ -8,12 +8,12 @@ import (
 
 const (
 	maxMetrics, maxMetricName = 1000, 256
-	// discardedMetric is the ID of all that exceed a limit. A request is worth more than its count, and if one client has
-	// caused too many names, those of all others would fail.
+	// discardedMetric is the ID given to every metric that exceeds a limit. Such metrics are dropped instead of failing
+	// the request. Otherwise one client that caused too many metric names would make other clients' requests fail.
 	discardedMetric = maxMetrics + 1
 )
 
-// MetricType is that of the ABI.
+// MetricType is the type of a metric, numbered as in the proxy-wasm ABI.
 type MetricType uint32
 
 // The types of metrics.
@@ -23,22 +23,22 @@ const (
 	Histogram
 )
 
-// Metric is one that a plugin has defined.
+// Metric is a metric that a plugin has defined, with its current value.
 type Metric struct {
 	Name string
 	Type MetricType
-	// Value of a Histogram is the sum of Count samples.
+	// Value is the metric's current value. For a Histogram, it is the sum of Count samples.
 	Value int64
 	Count uint64
 }
 
-// metrics have their index plus 1 as ID.
+// metrics holds the metrics that a plugin has defined. A metric's ID is its index plus 1.
 type metrics struct {
 	mu  sync.Mutex
 	all []Metric
 }
 
-// Metrics returns the current values.
+// Metrics returns a snapshot of the metrics that the plugin has defined.
 func (p *Plugin) Metrics() []Metric {
 	p.metrics.mu.Lock()
 	defer p.metrics.mu.Unlock()
@@ -68,7 +68,8 @@ func (in *instance) defineMetric(a []uint64) status {
 	return in.put32(a[3], uint32(i+1))
 }
 
-// withMetric resolves the first of the two arguments of a host function.
+// withMetric wraps f as a host function whose first argument is a metric ID. It looks up the metric and passes it to f
+// with the second argument.
 func withMetric(f func(*instance, *Metric, uint64) status) func(*instance, []uint64) status {
 	return func(in *instance, a []uint64) status {
 		if id := uint32(a[0]); id == discardedMetric {

@@ -9,18 +9,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm/meter"
 )
 
-// Module is compiled code. Plugins with different configurations can share it.
+// Module is a compiled WebAssembly module. Plugins with different configurations can share it.
 type Module struct {
 	runtime  wazero.Runtime
 	compiled wazero.CompiledModule
-	// memory is the initial size of its memory, and globals are the names of those that can change.
+	// memory is the module's initial memory size in bytes, and globals are the names of its mutable globals.
 	memory  int64
 	globals []string
-	// changesBodies says that it imports the function for that.
+	// changesBodies is true if the module imports proxy_set_buffer_bytes, which edits a body.
 	changesBodies bool
 }
 
-// Compile can take seconds.
+// Compile adds metering to a WebAssembly binary, compiles it, and checks it against the ABI. This can take seconds.
 func Compile(binary []byte) (*Module, error) {
 	metered, err := meter.Rewrite(binary)
 	if err != nil {
@@ -31,7 +31,7 @@ func Compile(binary []byte) (*Module, error) {
 
 func compile(engine wazero.RuntimeConfig, metered meter.Metered) (_ *Module, err error) {
 	defer func() {
-		// A bug in the compiler must not let a module end the process.
+		// A module that triggers a compiler bug must not crash the process.
 		if r := recover(); r != nil {
 			err = fmt.Errorf("%w: %v", ErrModule, r)
 		}

@@ -1,7 +1,8 @@
-// Package wasm runs HTTP plugins with the ABI proxy-wasm 0.2: https://github.com/proxy-wasm/spec.
+// Package wasm runs HTTP plugins that implement the proxy-wasm 0.2 ABI: https://github.com/proxy-wasm/spec.
 //
-// A Plugin has a few instances of its module. Each has the contexts of many requests, and is locked only during a callback.
-// A callback that traps or exceeds a limit is undone, so that only its own request fails: see journal.go.
+// A Plugin has a few instances of its module. Each instance holds the contexts of many requests, and is locked only
+// during a callback. A callback that traps or exceeds a limit is rolled back, so that only its own request fails: see
+// journal.go.
 package wasm
 
 import (
@@ -22,21 +23,26 @@ import (
 
 const (
 	pageSize = 64 << 10
-	// maxInterpreted is a size of modules. The interpreter needs many times as much memory.
+	// maxInterpreted is the size in bytes of the largest module that Check runs in the interpreter. The interpreter
+	// needs many times the module's size in memory.
 	maxInterpreted = 4 << 20
-	// startTime limits the CPU time of each callback that starts an instance. Plugins compile their rules then.
+	// startTime limits the CPU time of each callback during an instance's startup. It is generous because plugins
+	// compile their rules at startup.
 	startTime = 10 * time.Second
 	// restartDelay is the time between attempts to start an instance.
 	restartDelay = time.Second
-	// timePerByte is what a callback gets for its body besides MaxTime: many times what Go needs to decode JSON.
+	// timePerByte is the CPU time that a callback gets per byte of body, in addition to MaxTime. It is many times what
+	// Go needs to decode JSON.
 	timePerByte = time.Microsecond
-	// timePerMiB is what it gets for the memory of its instance. Any callback can have to collect the garbage of all requests.
+	// timePerMiB is the extra CPU time that a callback gets per MiB of its instance's memory, because any callback may
+	// have to collect the garbage of all requests.
 	timePerMiB = 2 * time.Millisecond
-	// largeBody is the size above which a request would stall the others of its instance, or fill its memory.
+	// largeBody is the body size above which a request uses a separate instance. Otherwise it would stall the other
+	// requests of its instance, or fill the instance's memory.
 	largeBody = 512 << 10
 )
 
-// Errors of Compile, Start and Check wrap the one that says what has to change.
+// Errors from Compile, Start and Check wrap one of these errors, which indicates what has to change.
 var (
 	ErrModule = errors.New("the module cannot be used")
 	ErrMemory = errors.New("the module needs more memory")
@@ -48,7 +54,7 @@ var (
 type Plugin struct {
 	config settings.Plugin
 	module *Module
-	// These say that the module exports the functions for that.
+	// readsRequestBodies and readsResponseBodies are true if the module exports the corresponding callbacks.
 	readsRequestBodies, readsResponseBodies bool
 
 	log     logr.Logger
@@ -56,27 +62,29 @@ type Plugin struct {
 	logRate *rate.Limiter
 	shared  sharedData
 	metrics metrics
-	// loggedRefusals has the names of host functions as its keys.
+	// loggedRejections is the set of host function names for which a rejected call has already been logged.
 	loggedRefusals sync.Map
 
 	slots []slot
-	// large is for the requests with a largeBody.
+	// large is the slot for requests whose body is larger than largeBody.
 	large   slot
 	turn    atomic.Uint32
 	retired atomic.Bool
 }
 
-// slot is the place of an instance. Its lock guards the instance, its predecessors and their Streams.
+// slot holds one running instance of a plugin. Its lock guards the instance, its predecessors and their Streams.
 type slot struct {
 	sync.Mutex
-	// draining only serves the requests that it had when instance replaced it.
+	// instance accepts new requests. draining is its predecessor, which only finishes the requests that it had when it
+	// was replaced.
 	instance, draining *instance
 	nextStart          time.Time
 	maxMemory          int64
 	failedWarmUps      failedWarmUps
 }
 
-// Start starts the first instance of a plugin. If its memory grows, that for large bodies can have bodyMemory more.
+// Start creates a Plugin from the module and starts its first instance. If s.MemoryGrows is set, the instance for large
+// bodies may use bodyMemory additional bytes.
 func (m *Module) Start(s settings.Plugin, bodyMemory int64, log logr.Logger) (*Plugin, error) {
 	p := newPlugin(m, s, log)
 	if s.MemoryGrows {
@@ -86,8 +94,9 @@ func (m *Module) Start(s settings.Plugin, bodyMemory int64, log logr.Logger) (*P
 	return p, startErr
 }
 
-// Check returns the error that Compile or Start would return. It starts the module in an interpreter, so that no machine code
-// of a plugin runs in a process that can read Secrets. A module that is too large for that is only compiled.
+// Check returns the error that Compile or Start would return. It starts the module in an interpreter, so that a
+// plugin's machine code never runs in a process that can read Secrets. A module that is too large for the interpreter
+// is only compiled.
 func Check(binary []byte, s settings.Plugin) error {
 	metered, err := meter.Rewrite(binary)
 	if err != nil {
@@ -133,7 +142,7 @@ func (p *Plugin) start() error {
 	return err
 }
 
-// Retire ends each instance as soon as it has no requests. Requests that still arrive are served.
+// Retire ends each instance as soon as it has no requests. Requests that arrive later are still served.
 func (p *Plugin) Retire() {
 	p.retired.Store(true)
 	for i := range p.slots {
@@ -150,7 +159,8 @@ func (s *slot) retire() {
 	}
 }
 
-// lockSlot prefers a free slot. Slots take turns, so that they share the memory of the open requests.
+// lockSlot picks a slot for a request and locks it, preferring a slot that is not locked. The search starts at each
+// slot in round-robin order, which spreads the memory of in-flight requests across the instances.
 func (p *Plugin) lockSlot(bodySize int64) *slot {
 	if bodySize > largeBody {
 		p.large.Lock()
@@ -169,7 +179,7 @@ func (p *Plugin) lockSlot(bodySize int64) *slot {
 
 // instanceOf returns the instance of a locked slot, and starts one if necessary.
 func (p *Plugin) instanceOf(s *slot) (*instance, error) {
-	// Only one instance drains, or else clients could fill the memory with them.
+	// Only one instance per slot may drain at a time. Otherwise clients could fill the memory with draining instances.
 	canDrain := s.draining == nil || s.draining.err != nil
 	if in := s.instance; in != nil && in.needsReplacement() && !in.grown() && canDrain {
 		s.instance, s.draining = nil, in

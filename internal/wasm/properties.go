@@ -12,13 +12,13 @@ import (
 
 const maxPropertiesSize = 64 << 10
 
-// properties are those that a plugin has set in a context.
+// properties holds the properties that a plugin has set in a request's context or in the root context.
 type properties struct {
 	values map[string]string
 	size   int
 }
 
-// propertyName joins the segments of a path with dots.
+// propertyName converts a NUL-separated property path to a dotted name.
 func propertyName(path []byte) string {
 	return strings.ReplaceAll(strings.TrimSuffix(string(path), "\x00"), "\x00", ".")
 }
@@ -80,7 +80,7 @@ var headerProperties = map[string]string{
 	"request.referer": "Referer", "request.useragent": "User-Agent",
 }
 
-// property returns an attribute with the name and the encoding that it has in Envoy.
+// property returns a request attribute, using Envoy's attribute names and encodings.
 func (s *Stream) property(name string) (string, bool) {
 	if header, ok := headerProperties[name]; ok {
 		return s.request.headers.get(header)

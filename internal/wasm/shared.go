@@ -2,10 +2,10 @@ package wasm
 
 import "sync"
 
-// entryOverhead is what an entry of a map counts for besides its key and value.
+// entryOverhead is the number of bytes counted for each map entry, in addition to its key and value.
 const entryOverhead = 64
 
-// sharedData is what the instances of a Plugin have in common.
+// sharedData is the key-value store that all instances of a Plugin share.
 type sharedData struct {
 	mu      sync.Mutex
 	entries map[string]sharedValue
@@ -14,7 +14,7 @@ type sharedData struct {
 
 type sharedValue struct {
 	data string
-	// version is never 0, which stands for any.
+	// version is used for compare-and-swap. It is never 0, because a plugin passes 0 to match any version.
 	version uint32
 }
 
@@ -50,7 +50,8 @@ func (in *instance) setShared(a []uint64) status {
 	case exists && version != 0 && version != old.version:
 		return statusCASMismatch
 	case size > in.plugin.config.MaxMemory:
-		// Entries are never removed, so a failure would hit all later requests. SDKs accept no other status for "not stored".
+		// Entries are never removed, so failing the request would also fail all later requests. A CAS mismatch is the
+		// only status that SDKs accept for "not stored".
 		in.write(levelWarn, []byte("Shared data was not stored: its total size is limited to maxMemoryBytes"))
 		return statusCASMismatch
 	case d.entries == nil:

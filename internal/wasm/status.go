@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// status is the result of a host function.
+// status is the result code of a host function.
 type status = uint32
 
 const (
@@ -20,8 +20,8 @@ const (
 	statusUnimplemented   status = 12
 )
 
-// tolerated has the status besides OK that a function can return. The SDK for Rust panics at others, and that for Go at all
-// errors of metrics.
+// tolerated maps a host function to the only status besides OK that SDKs accept from it. The Rust SDK panics on any
+// other status, and the Go SDK on any error from a metric function.
 var tolerated = map[string]status{
 	"proxy_get_buffer_bytes":      statusNotFound,
 	"proxy_get_buffer_status":     statusNotFound,
@@ -55,7 +55,8 @@ var (
 	errNoQueues  = errors.New("plugins cannot use queues")
 )
 
-// unsupported has the cause for the functions that always fail with a tolerated status, which does not tell it.
+// unsupported explains why certain host functions always fail. They return a status that SDKs tolerate, which does not
+// reveal the cause.
 var unsupported = map[string]error{
 	"proxy_http_call":             errNoNetwork,
 	"proxy_grpc_call":             errNoNetwork,
@@ -69,8 +70,8 @@ var unsupported = map[string]error{
 	"proxy_call_foreign_function": errors.New("plugins cannot call foreign functions"),
 }
 
-// noteRefusal keeps the cause for a failure of the callback. A plugin that handles the status does not fail, and can call the
-// function for every request, so the log has it once.
+// noteRejection records why a host call was rejected, in case the callback fails afterwards. It logs each function only
+// once, because a plugin that handles the status can make the same call for every request.
 func (in *instance) noteRefusal(function string, cause error) {
 	in.refusal = fmt.Errorf("%s was rejected: %w", function, cause)
 	if _, logged := in.plugin.loggedRefusals.LoadOrStore(function, true); !logged {
@@ -78,8 +79,9 @@ func (in *instance) noteRefusal(function string, cause error) {
 	}
 }
 
-// forSDKs returns a function of the ABI that returns only what SDKs tolerate. Otherwise the request fails, and the callback
-// goes on as if it had worked. A plugin that starts gets the real status, so that one which cannot work is not accepted.
+// forSDKs wraps an ABI function so that it returns only statuses that SDKs tolerate. On any other status, the request
+// fails, and the callback continues as if the call had succeeded. During startup, the plugin gets the real status, so
+// that a plugin that cannot work is not accepted.
 func (f hostFunction) forSDKs(name string) hostFunction {
 	if _, known := proxyFunctions[name]; !known || !strings.HasPrefix(name, "proxy_") {
 		return f

@@ -7,23 +7,24 @@ import (
 	"time"
 )
 
-// unmeasured is the time at the start of a callback that is free. Most end sooner, and need no system call.
+// unmeasured is the time at the start of a callback that does not count against its limit. Most callbacks end sooner,
+// which avoids a system call to read the CPU time.
 const unmeasured = 500 * time.Microsecond
 
 var epoch = time.Now()
 
 var errTimeout = errors.New("it ran for more than its limit")
 
-// stopwatch limits the CPU time of a callback. A throttled container stands still for longer than any useful limit, so
-// the time on the clock would end healthy plugins.
+// stopwatch limits the CPU time of a callback. A limit on wall-clock time would abort healthy plugins, because a
+// throttled container can be paused for longer than any useful limit.
 type stopwatch struct {
 	limit time.Duration
-	// began is when it was started, and next when the CPU time is read again, since the epoch.
+	// began is when the stopwatch was started, and next is when the CPU time is next read. Both are relative to epoch.
 	began, next time.Duration
-	// base is the CPU time of the thread when the goroutine was locked to it.
+	// base is the thread's CPU time when the goroutine was locked to it, plus any exempt time since.
 	base   time.Duration
 	locked bool
-	// used is the CPU time that has counted, once it is stopped.
+	// used is the CPU time that counted against the limit. It is set by stop.
 	used time.Duration
 }
 
@@ -32,10 +33,10 @@ func (w *stopwatch) start(limit time.Duration) {
 	w.next = w.began + unmeasured
 }
 
-// exempt runs work of the host whose time does not count.
+// exempt runs host work without counting its time against the callback's limit.
 func (w *stopwatch) exempt(work func()) {
 	if !w.locked {
-		work() // The count begins at the next check.
+		work() // Measuring has not begun yet; it begins at a later check.
 		return
 	}
 	before := threadTime()
@@ -43,7 +44,7 @@ func (w *stopwatch) exempt(work func()) {
 	w.base += threadTime() - before
 }
 
-// check panics if the time is over. That is how a host function ends a call.
+// check panics if the callback has exceeded its CPU time limit. A panic is how a host function aborts a call.
 func (w *stopwatch) check() {
 	now := time.Since(epoch)
 	if now < w.next {
@@ -60,7 +61,7 @@ func (w *stopwatch) check() {
 	w.next = now + left
 }
 
-// stop returns the time on the clock.
+// stop ends the measurement and returns the elapsed wall-clock time.
 func (w *stopwatch) stop() time.Duration {
 	if w.locked {
 		w.locked, w.used = false, threadTime()-w.base

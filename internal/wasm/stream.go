@@ -15,39 +15,42 @@ const (
 	maxPause = time.Minute
 )
 
-// ErrClosed says that the plugin wants the request to end without a response.
+// ErrClosed means that the plugin has ended the request without a response.
 var ErrClosed = errors.New("a plugin closed the request")
 
-// Reply is the error with which a plugin responds itself.
+// Reply is a response that a plugin sends to the client itself. It is returned as an error, which ends the request.
 type Reply struct {
 	Status int
 	Header http.Header
 	Body   string
-	// GRPCStatus is negative if it follows from Status.
+	// GRPCStatus is the gRPC status code. It is negative if the code should be derived from Status.
 	GRPCStatus int
 }
 
 func (r *Reply) Error() string { return fmt.Sprintf("a plugin responded with %d", r.Status) }
 
-// Budget limits the memory for the bodies that plugins hold back or make.
+// Budget limits the memory for the bodies that plugins buffer or create.
 type Budget interface {
-	// Resize accounts for a buffer whose size changes. It does not fail for one that shrinks.
+	// Resize accounts for a change in a buffer's size. It never fails if the buffer shrinks.
 	Resize(from, to int64) error
 }
 
-// Exchange is what the proxy knows of a request besides its message.
+// Exchange holds what the proxy knows about a request, apart from the HTTP message itself.
 type Exchange struct {
-	// Path is the one that was matched, without the query.
+	// ID, Scheme, Path, Route and Cluster describe the request and its routing. Path is the matched path without the
+	// query, and Cluster is the backend cluster.
 	ID, Scheme, Path, Route, Cluster string
 	Start                            time.Time
 	Budget                           Budget
-	// BodySize is that of the request's body if the plugin gets it, and if it is known.
+	// BodySize is the size of the request body, if the size is known and the plugin receives the body.
 	BodySize int64
-	// Failed is called at most once, with an ErrFailed. If it returns nil, the request goes on without the plugin.
+	// Failed is called at most once, with an error that wraps ErrFailed. If it returns nil, the request continues
+	// without the plugin.
 	Failed func(error) error
 }
 
-// Stream is the context of a request in a plugin. Call Request, then Response if there is one, and always Close.
+// Stream is a request's context in a plugin. Call Request first, then Response if there is a response, and always
+// Close.
 type Stream struct {
 	Exchange
 	plugin *Plugin
@@ -60,26 +63,29 @@ type Stream struct {
 
 	request, response message
 	properties        properties
-	// err ends the request: a *Reply, ErrClosed, or the error of Failed or of the Budget.
+	// err is the error that ends the request: a *Reply, ErrClosed, or an error from Failed, the Budget or the request's
+	// context.
 	err error
-	// skipped says that the plugin has failed, and is not called again.
+	// skipped is true if the plugin has failed for this request, and is not called for it again.
 	skipped bool
 }
 
-// message is the request or the response.
+// message is a plugin's view of a request or a response.
 type message struct {
 	headers, trailers headers
 	body              buffer
-	// resumed says that the plugin has continued the message since its last callback began.
+	// resumed is true if the plugin has resumed the message since the message's last callback began.
 	resumed bool
-	// waiting is closed to end a pause.
+	// waiting is non-nil while the message is paused, and is closed to end the pause.
 	waiting chan struct{}
 }
 
-// NewStream returns a Stream that has no instance yet.
+// NewStream returns a Stream for a request. It is assigned to an instance only when the plugin is first called.
 func (p *Plugin) NewStream(e Exchange) *Stream { return &Stream{Exchange: e, plugin: p} }
 
-// open creates the context, and leaves its instance locked. So requests that wait for an instance are not lost with it.
+// open assigns the Stream to an instance, creates its context there, and returns with the instance's slot locked. The
+// instance is chosen only after the lock is acquired, so requests that are waiting for the slot do not fail with its
+// current instance.
 func (s *Stream) open() {
 	in, err := s.plugin.instanceOf(s.plugin.lockSlot(s.BodySize))
 	s.in = in
@@ -94,7 +100,7 @@ func (s *Stream) open() {
 	in.call(onContextCreate, s, s.id, rootContext)
 }
 
-// Close deletes the context.
+// Close deletes the request's context in the plugin, and releases its body buffers.
 func (s *Stream) Close() {
 	if s.in == nil {
 		return
@@ -107,7 +113,8 @@ func (s *Stream) Close() {
 	s.response.body.free(s.Budget)
 }
 
-// Err returns why the plugin has ended the request, or nil. That can happen while its body is forwarded.
+// Err returns the reason why the plugin has ended the request, or nil. A plugin can end a request while its body is
+// being forwarded.
 func (s *Stream) Err() error {
 	if s.in == nil {
 		return nil
@@ -117,7 +124,8 @@ func (s *Stream) Err() error {
 	return s.err
 }
 
-// active reports whether the plugin still takes part in the request.
+// active reports whether the plugin should still be called for the request. If the instance has ended, it fails the
+// Stream first.
 func (s *Stream) active() bool {
 	if s.in.err != nil {
 		s.fail(s.in.err)
@@ -151,15 +159,15 @@ func (m *message) wake() {
 	}
 }
 
-// pauses calls a callback, and reports whether the message has to wait.
+// pauses runs a callback, and reports whether the plugin has paused the message.
 func (s *Stream) pauses(m *message, c callback, size int, last bool) bool {
 	m.resumed = false
 	paused := s.active() && s.in.call(c, s, s.id, uint32(size), flag(last)) != 0
 	return s.active() && paused && !m.resumed
 }
 
-// pass calls a callback, and waits until the plugin lets the message go on. As in Envoy, a plugin that pauses at the
-// headers does not get the body meanwhile.
+// pass runs a callback and, if the plugin pauses the message, waits until the plugin resumes it. As in Envoy, a plugin
+// that pauses at the headers does not receive the body meanwhile.
 func (s *Stream) pass(m *message, c callback, size int, last bool) {
 	if !s.pauses(m, c, size, last) {
 		return
@@ -192,7 +200,8 @@ func flag(b bool) uint32 {
 	return 0
 }
 
-// message returns the request for 0, the response for 1, and otherwise nil. Streams and buffers have these numbers.
+// message returns the current stream's request if kind is 0, its response if kind is 1, and nil otherwise. The ABI uses
+// these numbers for both stream types and buffer types.
 func (in *instance) message(kind uint64) *message {
 	if in.stream == nil || uint32(kind) > 1 {
 		return nil

@@ -6,35 +6,40 @@ import (
 	"time"
 )
 
-// Many plugins build something at its first use, such as regular expressions. That takes longer than a callback may. If the
-// limit ended it, the next instance would begin the same work, and no request would ever pass.
+// Many plugins initialize something on first use, such as regular expressions, which takes longer than a callback's
+// time limit. If the limit aborted that work, the next instance would start it again, and no request would ever
+// succeed.
 //
-// So the callbacks of an instance can together exceed their limits by warmUpTime. A plugin that loops would get that again
-// with each new instance, so a slot grants none for warmUpPause after it was not enough.
+// An instance's callbacks may therefore exceed their limits by a total of warmUpTime. A plugin that loops forever would
+// get this allowance again with each new instance, so after it runs out, the slot grants no allowance for warmUpPause.
 const (
 	warmUpTime  = time.Second
 	warmUpPause = 30 * time.Second
 )
 
-// warmUp is the account of an instance.
+// warmUp tracks how much of its extra time for lazy initialization an instance has used.
 type warmUp struct {
-	// used is the time beyond their limits of the callbacks that have succeeded.
+	// used is the total time by which successful callbacks have exceeded their limits.
 	used time.Duration
-	// done says that one of them needed more than twice its limit, so that a new instance would probably need that too.
+	// done is true if a successful callback took more than twice its limit, so a new instance would probably need to
+	// warm up too.
 	done bool
 }
 
-// failedWarmUps is the account of a slot, which outlasts its instances.
+// failedWarmUps tracks the warm-up time that failed callbacks have consumed in a slot. It outlives the slot's
+// instances.
 type failedWarmUps struct {
-	// wasted is the time beyond their limits of the callbacks that have failed since an instance was last warm. It counts
-	// against the next instances, or else a plugin could take warmUpTime for each request, and trap just before its end.
+	// wasted is the total time by which failed callbacks have exceeded their limits since an instance last warmed up.
+	// It is deducted from the next instances' allowance. Otherwise a plugin could use almost all of warmUpTime on every
+	// request, and then trap.
 	wasted      time.Duration
 	pausedUntil time.Time
 }
 
 func (f *failedWarmUps) paused() bool { return time.Now().Before(f.pausedUntil) }
 
-// runWithWarmUp runs a callback of a started instance, which can exceed the limit by what is left to warm up.
+// runWithWarmUp runs a callback of a started instance, and lets it exceed its time limit by the remaining warm-up
+// allowance.
 func (in *instance) runWithWarmUp(call step, limit time.Duration) error {
 	failed := &in.slot.failedWarmUps
 	paused, extra := failed.paused(), time.Duration(0)
@@ -60,8 +65,9 @@ func (in *instance) runWithWarmUp(call step, limit time.Duration) error {
 	return err
 }
 
-// needsReplacement reports whether a callback has failed, and a new instance would serve better. One that could not warm up
-// would fail every request, only because one request has made the plugin loop.
+// needsReplacement reports whether the instance has had a failed callback, and a new instance would serve better. A
+// warmed-up instance is kept while warm-ups are paused. Its replacement could not warm up and would fail every request,
+// just because one request made the plugin loop.
 func (in *instance) needsReplacement() bool {
 	if !in.restored {
 		return false

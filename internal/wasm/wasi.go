@@ -18,8 +18,8 @@ const (
 	maxRandomBytes, maxWriteParts = 64 << 10, 1024
 )
 
-// wasiFunctions are what the ABI has of WASI, and what the runtime of Go needs. Those of wazero would not count against the
-// time limit.
+// wasiFunctions implements the WASI functions that the proxy-wasm ABI includes, and those that Go's runtime needs.
+// wazero's own implementations would not count against the time limit.
 var wasiFunctions = map[string]hostFunction{
 	"fd_write":          {"iiii:i", (*instance).writeFile},
 	"clock_time_get":    {"iIi:i", (*instance).getClock},
@@ -41,7 +41,7 @@ func errno(s status) status {
 	return s
 }
 
-// writeFile logs stdout and stderr.
+// writeFile implements fd_write by sending the module's stdout and stderr to the log.
 func (in *instance) writeFile(a []uint64) status {
 	file := uint32(a[0])
 	if file != 1 && file != 2 {
@@ -91,7 +91,7 @@ func (in *instance) getRandom(a []uint64) status {
 		return errnoInvalid
 	}
 	b := make([]byte, uint32(a[1]))
-	_, _ = rand.Read(b) // It never fails.
+	_, _ = rand.Read(b) // rand.Read never fails.
 	return errno(put(in, a[0], b))
 }
 
@@ -99,8 +99,9 @@ func (in *instance) getEmptyList(a []uint64) status {
 	return errno(max(in.put32(a[0], 0), in.put32(a[1], 0)))
 }
 
-// environment makes Go collect its garbage before the memory is full. Otherwise, one request can leave a heap that may
-// double, or a collection that no thread finishes, and the next callbacks of other requests fail.
+// environment returns the module's environment variables, which make a Go plugin collect its garbage before its memory
+// is full. Otherwise one request could leave behind a heap that may double, or a collection that no thread finishes,
+// and later callbacks for other requests would fail.
 func (in *instance) environment() (limit, debug string) {
 	return fmt.Sprintf("GOMEMLIMIT=%d\x00", (in.slot.maxMemory-in.plugin.module.memory)/4*3), "GODEBUG=gcstoptheworld=1\x00"
 }

@@ -7,16 +7,16 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// PrefixCache is what an engine says of the room for its sequences, in which it also keeps the prefixes of earlier ones.
-// TestPrefixCache in e2e/engines holds this against the engines.
+// PrefixCache describes an engine's KV cache, which holds its running sequences and the prefixes of earlier ones.
+// TestPrefixCache in e2e/engines checks the parsing against real engines.
 type PrefixCache struct {
-	// Tokens is the size for all data-parallel ranks together, or 0 if the engine does not say.
+	// Tokens is the cache size summed over all data-parallel ranks, or 0 if the engine does not report it.
 	Tokens int
-	// Disabled says that it keeps no prefixes.
+	// Disabled is true if the engine has prefix caching turned off.
 	Disabled bool
 }
 
-// maxCacheTokens is far more than any engine has.
+// maxCacheTokens caps a reported cache size. It is far larger than the cache of any real engine.
 const maxCacheTokens = 1 << 36
 
 func cacheTokens(value float64) int { return int(min(amount(value), maxCacheTokens)) }
@@ -37,7 +37,7 @@ func vllmCache(metrics []byte) (c PrefixCache) {
 			return string(value)
 		}
 		number := func(name string) float64 {
-			value, _ := strconv.ParseFloat(label(name), 64) // None counts as 0.
+			value, _ := strconv.ParseFloat(label(name), 64) // Python's None counts as 0.
 			return value
 		}
 		byRank[label("engine")] = number("kv_cache_size_tokens")
@@ -48,8 +48,8 @@ func vllmCache(metrics []byte) (c PrefixCache) {
 	for _, size := range byRank {
 		stated += size
 	}
-	// Older versions have only the blocks, which are those of all ranks. With hybrid attention a token needs room in several of
-	// them, so they say too much.
+	// Older versions report only the number of blocks, summed over all ranks. That overestimates the size with hybrid
+	// attention, where a token needs space in several blocks.
 	if stated == 0 {
 		stated = inBlocks
 	}
@@ -65,8 +65,9 @@ func sglangCache(body []byte) PrefixCache {
 	return PrefixCache{Tokens: cacheTokens(sum)}
 }
 
-// llamaCppCache returns the contexts of all slots. llama.cpp says neither whether they share one, nor how much --cache-ram adds.
-// But each of its answers has the cached tokens, which correct that.
+// llamaCppCache estimates the cache size as the sum of the context windows of all slots. llama.cpp reports neither
+// whether the slots share one context, nor how much --cache-ram adds. However, each of its responses reports the cached
+// tokens, which corrects the estimate.
 func llamaCppCache(body []byte) PrefixCache {
 	return PrefixCache{Tokens: cacheTokens(gjson.GetBytes(body, "total_slots").Float() * gjson.GetBytes(body, "default_generation_settings.n_ctx").Float())}
 }

@@ -1,5 +1,5 @@
-// Package loadmetrics reads what an engine says of its size, and of the requests that run and wait in it. TestOccupancy in
-// e2e/engines holds this against the engines.
+// Package loadmetrics parses an engine's reports of its capacity and of its running and waiting requests. TestOccupancy
+// in e2e/engines checks it against real engines.
 package loadmetrics
 
 import (
@@ -12,29 +12,31 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Reading is one answer of an engine, for one of its data-parallel ranks or for all of them together.
+// Reading is one sample of an engine's load, for one data-parallel rank or for all ranks together.
 type Reading struct {
-	// Size is what the engine reports, or else its default.
+	// Size is how many sequences the engine can run at once, as it reports or, failing that, by its default.
 	Size    demand.Size
 	Running int
-	// Waiting counts the sequences that wait for room, not those that wait for a transfer or an adapter.
+	// Waiting counts the sequences that are waiting for capacity. It excludes sequences that are waiting for a KV
+	// transfer or an adapter.
 	Waiting int
-	// Cache is the share of the cache that is in use. It does not show whether the engine is full, since one long prompt can wait
-	// beside a cache that is half empty.
+	// Cache is the fraction of the KV cache in use. It does not show whether the engine is full, because one long
+	// prompt can be waiting while the cache is half empty.
 	Cache float64
-	// Input counts the tokens of prompts that were not in the cache. Output counts those that the engine has generated, or its
-	// requests if they get none, as with embeddings. CountsOutput says that the engine shows it.
+	// Input counts the prompt tokens that were not in the cache. Output counts generated tokens, or requests if they
+	// generate no tokens, as with embeddings. CountsOutput is true if the engine reports Output.
 	Input, Output float64
 	CountsOutput  bool
 }
 
-// StalledSince reports whether the engine has requests, and has done nothing for them since an earlier Reading. A frozen
-// engine goes on answering with the numbers of its last step. One that reads a long prompt has no output, but takes cache.
+// StalledSince reports whether the engine has requests but has made no progress since an earlier Reading. A frozen
+// engine keeps reporting the numbers from its last step. Cache usage is compared too, because an engine that is
+// processing a long prompt produces no output but fills its cache.
 func (r Reading) StalledSince(earlier Reading) bool {
 	return r.Running+r.Waiting > 0 && r.CountsOutput && r.Output == earlier.Output && r.Cache == earlier.Cache
 }
 
-// Part returns the Reading of one of n ranks that have equal shares of it.
+// Part returns the Reading of a single rank, assuming that r is divided equally among n ranks.
 func (r Reading) Part(n int) Reading {
 	r.Size = r.Size.Part(n)
 	r.Running, r.Waiting = (r.Running+n-1)/n, (r.Waiting+n-1)/n
@@ -42,21 +44,22 @@ func (r Reading) Part(n int) Reading {
 	return r
 }
 
-// Signal is where one kind of engine shows its Reading.
+// Signal describes the endpoint at which one kind of engine reports its load, and how to parse the response.
 type Signal struct {
 	Path string
-	// Read returns a Reading without a known Size for the answer of any other server.
+	// Read parses a response body. For a response from another kind of server, it returns a Reading whose Size is
+	// unknown.
 	Read func(body []byte) Reading
-	// ByRank divides an answer among the ranks, by their numbers within their role replica. Read takes each part. It is nil
-	// for an engine without ranks.
+	// ByRank splits a response body by data-parallel rank, keyed by the rank's number within its role replica. Each
+	// part can be passed to Read. ByRank is nil for an engine without ranks.
 	ByRank func(body []byte) map[int][]byte
-	// PrefixCache reads the same answer.
+	// PrefixCache parses the prefix cache's settings from the same response body as Read.
 	PrefixCache func(body []byte) PrefixCache
-	// OnlySize says that the Reading has nothing else.
+	// OnlySize is true if the engine reports only its Size here, and not its load.
 	OnlySize bool
 }
 
-// Signals are those of vLLM, SGLang and llama.cpp.
+// Signals lists the load endpoints of vLLM, SGLang and llama.cpp.
 var Signals = []Signal{VLLM, SGLang, {Path: "/props", Read: readLlamaCpp, PrefixCache: llamaCppCache, OnlySize: true}}
 
 // The Signals of the engines that can have data-parallel ranks.
@@ -65,14 +68,15 @@ var (
 	SGLang = Signal{Path: "/v1/loads", Read: readSGLang, ByRank: sglangByRank, PrefixCache: sglangCache}
 )
 
-// vLLM does not report its size. Its default for each rank is vllmDefault, and VLLMLargeGPUFactor times that on large GPUs.
+// vLLM does not report how many sequences it can run at once. Its default per rank is vllmDefault, multiplied by
+// VLLMLargeGPUFactor on large GPUs.
 const (
 	vllmDefault        = 256
 	VLLMLargeGPUFactor = 4
 )
 
-// readVLLM looks only at the few lines that it needs. A parser of the format would build hundreds of histogram buckets, for
-// each server in each second.
+// readVLLM parses only the few metric lines that it needs. A full Prometheus parser would build hundreds of histogram
+// buckets for every server, every second.
 func readVLLM(metrics []byte) Reading {
 	var ranks, running, waiting, cache, input, tokens, answers float64
 	countsOutput := false
@@ -84,7 +88,7 @@ func readVLLM(metrics []byte) Reading {
 			running += valueOf(line)
 		case "vllm:num_requests_waiting":
 			waiting += valueOf(line)
-		case "vllm:num_requests_waiting_by_reason": // Older versions have only the sum.
+		case "vllm:num_requests_waiting_by_reason": // Older versions report only the total.
 			if !bytes.Contains(labels, []byte(`reason="capacity"`)) {
 				waiting -= valueOf(line)
 			}
@@ -109,11 +113,12 @@ func readVLLM(metrics []byte) Reading {
 
 func valueOf(sample []byte) float64 {
 	text := bytes.TrimSpace(sample[bytes.LastIndexByte(sample, '}')+1:])
-	value, _ := strconv.ParseFloat(string(text), 64) // What is no number counts as 0.
+	value, _ := strconv.ParseFloat(string(text), 64) // A value that is not a number counts as 0.
 	return value
 }
 
-// vllmByRank divides metrics by their label engine. It leaves out the buckets of histograms, which are most of the text.
+// vllmByRank splits vLLM's metrics by their "engine" label, which is the rank. It omits histogram buckets, which make
+// up most of the text.
 func vllmByRank(metrics []byte) map[int][]byte {
 	parts := map[int][]byte{}
 	for line := range bytes.Lines(metrics) {
@@ -121,7 +126,7 @@ func vllmByRank(metrics []byte) map[int][]byte {
 		if bytes.HasSuffix(name, []byte("_bucket")) {
 			continue
 		}
-		// A quote in the value of another label has a backslash before it.
+		// This cannot match inside the value of another label, because a quote there is escaped with a backslash.
 		_, value, _ := bytes.Cut(labels, []byte(`engine="`))
 		value, _, _ = bytes.Cut(value, []byte(`"`))
 		if rank, err := strconv.Atoi(string(value)); err == nil {
@@ -131,7 +136,7 @@ func vllmByRank(metrics []byte) map[int][]byte {
 	return parts
 }
 
-// sglangByRank divides an answer of /v1/loads.
+// sglangByRank splits a response from SGLang's /v1/loads by data-parallel rank.
 func sglangByRank(body []byte) map[int][]byte {
 	parts := map[int][]byte{}
 	for _, load := range gjson.GetBytes(body, "loads").Array() {
@@ -150,7 +155,8 @@ func readSGLang(body []byte) Reading {
 		}
 		return total
 	}
-	// SGLang counts as waiting what waits for the other server of a pair. On a decode server, that has its room already.
+	// SGLang's waiting count includes requests that are waiting for the other server of a prefill/decode pair. On a
+	// decode server, these requests already occupy capacity, so they count as running.
 	receiving, unpaired := sum("disaggregation.decode_transfer_queue_reqs"), sum("disaggregation.prefill_bootstrap_queue_reqs")
 	return Reading{
 		Size:    demand.Size{Slots: count(sum("max_running_requests")), Origin: demand.Reported},
@@ -158,7 +164,8 @@ func readSGLang(body []byte) Reading {
 		Waiting: count(sum("num_waiting_reqs") - receiving - unpaired),
 		Cache:   amount(sum("token_usage") / float64(max(1, len(ranks)))),
 		Input:   amount(sum("total_prefill_uncached_tokens")),
-		// The last of the moments is the sum of the tokens, without the first of each answer.
+		// The last element of decode_moments is the total of generated tokens, excluding the first token of each
+		// response.
 		Output:       amount(sum("decode_moments.5") + sum("total_prefill_steps")),
 		CountsOutput: gjson.GetBytes(body, "loads.0.total_prefill_steps").Exists(),
 	}
@@ -168,7 +175,7 @@ func readLlamaCpp(body []byte) Reading {
 	return Reading{Size: demand.Size{Slots: count(gjson.GetBytes(body, "total_slots").Float()), Origin: demand.Reported}}
 }
 
-// amount makes a finite number from 0 on of whatever a server has sent.
+// amount clamps a value sent by a server to a finite, non-negative number.
 func amount(value float64) float64 {
 	if value > 0 {
 		return min(value, math.MaxInt64)
@@ -176,5 +183,5 @@ func amount(value float64) float64 {
 	return 0
 }
 
-// count makes a number of sequences of it.
+// count converts a value sent by a server to a number of sequences between 0 and demand.MaxSlots.
 func count(value float64) int { return int(min(amount(value), demand.MaxSlots)) }

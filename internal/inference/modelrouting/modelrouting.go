@@ -1,5 +1,5 @@
-// Package modelrouting has the rules by which the model of a request selects its route, on a host whose routes match the
-// Header. The data plane applies them to requests, and explain to descriptions of requests.
+// Package modelrouting defines how the model name in a request selects a route, on a host whose routes match on Header.
+// The data plane applies these rules to real requests, and the explain command applies them to described requests.
 package modelrouting
 
 import (
@@ -14,10 +14,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-// Header has the model of a request, as in the Inference Extension.
+// Header is the request header that carries the model name, as in the Gateway API Inference Extension.
 const Header = "X-Gateway-Model-Name"
 
-// RespondingModelHeader tells a client which model has answered, if its request was for a shared alias or for a model with a fallback.
+// RespondingModelHeader tells a client which model served its request, if the request was for a shared alias or for a
+// model with a fallback.
 const RespondingModelHeader = "X-Gangway-Model"
 
 const (
@@ -25,30 +26,31 @@ const (
 	usagePath = "/v1/gangway/usage"
 )
 
-// Outcome is what happens to a request that gets to no model by its name.
+// Outcome says how a request is handled when it is not routed to a model by name.
 type Outcome int
 
 const (
-	// Listed: the data plane answers from its list of models.
+	// Listed means that the data plane responds from its own list of models.
 	Listed Outcome = iota
-	// ToDefault: the default of the host answers, which knows its own names.
+	// ToDefault means that the request goes to the host's default backend, which knows its own model names.
 	ToDefault
-	// UnknownModel: the request names one that the host does not have.
+	// UnknownModel means that the request names a model that the host does not serve.
 	UnknownModel
-	// MissingModel: the request needs a model, and names none.
+	// MissingModel means that the request needs a model but does not name one.
 	MissingModel
-	// NoRoute: the request is not one for a model.
+	// NoRoute means that the request is not meant for a model, and has no route.
 	NoRoute
 )
 
-// Host is what the routes of a host say of a request, before its model is known.
+// Host summarizes how a host's routes apply to a request before the request's model is known.
 type Host struct {
 	HasModels bool
-	// Decides says that the route depends on the model, and Matches that the request has one without it.
+	// Decides is true if the choice of route depends on the model name. Matches is true if a route matches the request
+	// without a model name.
 	Decides, Matches bool
 }
 
-// Applies reports whether the rules of this package concern a request. The path is the canonical one.
+// Applies reports whether the request is subject to routing by model name. path must be canonical.
 func (h Host) Applies(r *http.Request, path string) bool {
 	if h.Decides || !h.HasModels || h.Matches {
 		return h.Decides
@@ -57,21 +59,22 @@ func (h Host) Applies(r *http.Request, path string) bool {
 	return asks
 }
 
-// ListEntry reports whether a request is for the list of models, and for which entry. With the Header, it is for a server.
+// ListEntry reports whether a request reads the model list at /v1/models, and returns the requested entry, or "" for
+// the whole list. A request that sets Header does not count, because it is meant for a model server.
 func ListEntry(r *http.Request, path string) (entry string, asks bool) {
 	isRead := r.Method == http.MethodGet || r.Method == http.MethodHead
 	if !isRead || !InList(path) || r.Header[Header] != nil {
 		return "", false
 	}
-	entry, _ = url.PathUnescape(strings.TrimPrefix(path[len(listPath):], "/")) // The path is canonical.
+	entry, _ = url.PathUnescape(strings.TrimPrefix(path[len(listPath):], "/")) // This cannot fail, because the path is canonical.
 	return entry, true
 }
 
-// InList reports whether a path is that of the list of models, or of an entry.
+// InList reports whether path is the model list (/v1/models) or one of its entries.
 func InList(path string) bool { return path == listPath || strings.HasPrefix(path, listPath+"/") }
 
-// AsksForUsage reports whether a request is for the usage of its client, or is the preflight for that. A route can have the API
-// of its model below a prefix, so the path that the backend would get counts too.
+// AsksForUsage reports whether a request reads the client's own usage, or is the CORS preflight for such a request. A
+// route can expose its model's API under a prefix, so the path that the backend would receive is checked too.
 func AsksForUsage(r *http.Request, path, backendPath string) bool {
 	method := r.Method
 	if method == http.MethodOptions && r.Header.Get("Origin") != "" {
@@ -81,8 +84,9 @@ func AsksForUsage(r *http.Request, path, backendPath string) bool {
 	return isRead && (strings.TrimSuffix(path, "/") == usagePath || strings.TrimSuffix(backendPath, "/") == usagePath)
 }
 
-// PreflightPasses reports whether a browser sends its request after an answer with these headers. A preflight names no
-// model, so the data plane answers it if it passes with the CORS filter of any.
+// PreflightPasses reports whether a browser would send its actual request after a preflight response with these
+// headers. A preflight does not name a model, so the data plane responds to it if it passes the CORS filter of any
+// model.
 func PreflightPasses(r *http.Request, answer http.Header) bool {
 	for name := range strings.SplitSeq(r.Header.Get("Access-Control-Request-Headers"), ",") {
 		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(answer["Access-Control-Allow-Headers"], name) {
@@ -94,7 +98,7 @@ func PreflightPasses(r *http.Request, answer http.Header) bool {
 	return answer["Access-Control-Allow-Origin"] != nil && (safelisted || httpguts.HeaderValuesContainsToken(answer["Access-Control-Allow-Methods"], method))
 }
 
-// List returns the Outcome of a request for an entry of the list, or for all of it.
+// List returns the Outcome of a request for one entry of the model list, or for the whole list if entry is empty.
 func List(names []string, entry string, hasDefault bool) Outcome {
 	switch {
 	case slices.Contains(names, entry):
@@ -107,12 +111,13 @@ func List(names []string, entry string, hasDefault bool) Outcome {
 	return Listed
 }
 
-// Name returns the model of a request, whose body is nil if it has none. The client's Header counts only if no server can
-// read another model.
+// Name returns the model name in a request. body is nil if the request has no body. A Header sent by the client is used
+// only if the request contains no other model name that a server could read.
 func Name(r *http.Request, body *payload.Request) string {
 	switch sent := r.Header.Get(Header); {
 	case body == nil:
-		// The Realtime API has it in the query. Two of them match no route.
+		// The Realtime API passes the model in the query. Multiple values are joined so that they do not match any
+		// route.
 		return cmp.Or(strings.Join(r.URL.Query()["model"], ", "), sent)
 	case body.Raw(payload.Model) == nil:
 		return sent
@@ -120,7 +125,8 @@ func Name(r *http.Request, body *payload.Request) string {
 	return body.Model
 }
 
-// Select prepares a request to be matched with a model. It returns false, and removes the Header, if no route can match the name.
+// Select sets Header to the model name so that the request can be matched against routes. If no route could match the
+// name, it removes Header and returns false.
 func Select(r *http.Request, name string) bool {
 	delete(r.Header, Header)
 	if name == "" || len(name) > payload.MaxModel || !httpguts.ValidHeaderFieldValue(name) {
@@ -130,7 +136,7 @@ func Select(r *http.Request, name string) bool {
 	return true
 }
 
-// Unmatched returns the refusal of a request that has no route with its name.
+// Unmatched returns the reason for rejecting a request whose model name does not match any route.
 func Unmatched(r *http.Request, name string) Outcome {
 	switch {
 	case name != "":

@@ -9,15 +9,16 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// Rule is a rule of an HTTPRoute that matches a name.
+// Rule is an HTTPRoute rule that matches a model name.
 type Rule interface {
-	// Object returns NAMESPACE/NAME of its HTTPRoute.
+	// Object returns the NAMESPACE/NAME of the rule's HTTPRoute.
 	Object() string
 	SharesName() bool
 }
 
-// RulesForName returns the rules that stand behind a name: the first, and if that shares the name, the first rule of each other route
-// that shares it. It gets the rules of one namespace that match a request, by their precedence, and reuses their memory.
+// RulesForName returns the rules that serve a model name: the first rule and, if that rule shares the name as an alias,
+// the first sharing rule of each other route. matching must hold the rules of one namespace that match a request, in
+// order of precedence. The result reuses its memory.
 func RulesForName[R Rule](matching []R) []R {
 	found := matching[:0]
 	for _, rule := range matching {
@@ -29,34 +30,35 @@ func RulesForName[R Rule](matching []R) []R {
 	return found
 }
 
-// Readiness says how soon a model can answer. A higher value is sooner.
+// Readiness ranks how soon a model can serve a request. A higher value means sooner.
 type Readiness int
 
 const (
-	// Down: the model has no server, and a request does not change that.
+	// Down means that the model has no server, and a request would not start one.
 	Down Readiness = iota
-	// FallsBack: the model is down, but has a fallback.
+	// FallsBack means that the model is down but has a fallback model.
 	FallsBack
-	// ScaledToZero: a request wakes the model, and waits for it.
+	// ScaledToZero means that a request activates the model and waits for its cold start.
 	ScaledToZero
-	// Serving: the model has a server.
+	// Serving means that the model has a server.
 	Serving
 )
 
-// WeightedModel is a model's part in an alias.
+// WeightedModel is a member of a shared alias, with its traffic weight and readiness.
 type WeightedModel struct {
-	// Route is NAMESPACE/NAME of the model's HTTPRoute.
+	// Route is the NAMESPACE/NAME of the model's HTTPRoute.
 	Route     string
 	Weight    int32
 	Readiness Readiness
 }
 
-// Choose returns the indexes of the model that answers a conversation, and of the model that it is due to by the weights. They
-// differ while the latter is less ready than another. There must be a share.
+// Choose picks the alias member for a conversation. It returns the index of the model that serves the conversation, and
+// the index of the model that the weights alone would pick. They differ while the latter is less ready than another
+// model. members must not be empty.
 //
-// This is weighted rendezvous hashing: each model draws a lot from its name and the conversation, and the best lot wins. So all
-// data planes agree without any state, and when the weight or the readiness of one model changes, conversations move only to
-// or from that model. The lots must stay the same in all releases.
+// This is weighted rendezvous hashing: each model gets a score from its name and the conversation, and the highest
+// score wins. All proxy Pods therefore agree without any state, and when one model's weight or readiness changes,
+// conversations move only to or from that model. The scores must stay the same in all releases.
 func Choose(conversation uint64, shares []WeightedModel) (answers, due int) {
 	var lotOfAnswering, lotOfDue float64
 	for i, s := range shares {
@@ -72,8 +74,9 @@ func Choose(conversation uint64, shares []WeightedModel) (answers, due int) {
 	return answers, due
 }
 
-// draw returns a lot that is the highest with a probability in proportion to the weight. The lots for the weight 0 are
-// negative, so these models come last, and are equal among themselves.
+// score returns the model's rendezvous hash score for a conversation. The probability of having the highest score is
+// proportional to the weight. Models with weight 0 get negative scores, so they rank last and have equal chances among
+// themselves.
 func (s WeightedModel) draw(conversation uint64) float64 {
 	var seed [16]byte
 	binary.LittleEndian.PutUint64(seed[:], conversation)

@@ -9,34 +9,37 @@ import (
 )
 
 const (
-	// maxLink is too short to hide more text than one image costs.
+	// maxLink is the maximum length of a media link in bytes. It is short enough that text disguised as a link cannot
+	// cost more tokens than one image.
 	maxLink = 4 << 10
-	// minEncoded is less than the smallest PNG. A shorter string of letters can be a word.
+	// minEncoded is the minimum length of bare base64 that counts as media. It is less than the smallest PNG, and a
+	// shorter string of letters could be a word.
 	minEncoded = 80
-	// sampleSize is how much of a string is decoded. An image has megabytes.
+	// sampleSize is how many characters at the start of a string are decoded. A whole image can be megabytes long.
 	sampleSize = 512
 )
 
-// isLink reports whether a string can be a URL, the path of a file, or an ID.
+// isLink reports whether a string is non-empty and short enough to be a URL, a file path or an ID.
 func isLink(text []byte) bool {
 	return len(text) > 0 && len(text) <= MaxEscape*maxLink && UnescapedSize(text) <= maxLink
 }
 
-// isEncoded reports whether a string is base64, alone or in a data URL.
+// isEncoded reports whether a string looks like base64, either bare or in a data URL.
 func isEncoded(text []byte) bool {
 	header, content := sampleOf(text)
 	hasWords := bytes.IndexByte(text[min(len(text), sampleSize):], ' ') >= 0
 	return (header != "" || len(content) >= minEncoded) && !strings.ContainsFunc(content, isNoBase64) && !hasWords
 }
 
-// encodesText reports whether base64 has a file in plain text, which costs a model tokens by its size.
+// encodesText reports whether a base64 string contains a plain-text file, whose token cost depends on its size.
 func encodesText(text []byte) bool {
 	header, content := sampleOf(text)
-	start, _ := base64.StdEncoding.DecodeString(content) // It returns the bytes before the place where the sample is cut.
+	start, _ := base64.StdEncoding.DecodeString(content) // The sample may be cut anywhere. DecodeString still returns the bytes before the error.
 	return strings.HasPrefix(header, "data:text/") || len(start) > 0 && strings.HasPrefix(http.DetectContentType(start), "text/")
 }
 
-// sampleOf returns the start of a string without escapes. header is empty unless the string is a data URL.
+// sampleOf unescapes the start of a JSON string, and splits it into a data URL header and the content. header is empty
+// unless the string is a base64 data URL.
 func sampleOf(text []byte) (header, content string) {
 	end := 0
 	for n := 0; n < sampleSize && end < len(text); n++ {

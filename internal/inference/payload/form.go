@@ -13,12 +13,13 @@ const (
 	maxPartHeader = 8 << 10
 )
 
-// extendedParameter finds the notation of RFC 2231, which only some servers decode.
+// extendedParameter matches a name or boundary parameter in RFC 2231 notation, which only some servers decode.
 var extendedParameter = regexp.MustCompile(`(?i);\s*(name|boundary)\*`)
 
 func formError(rule string) error { return fmt.Errorf("%w: %s", ErrSyntax, rule) }
 
-// scanForm does not use mime/multipart, which gives no positions and tolerates what other servers read differently.
+// scanForm locates the fields of a multipart form. It does not use mime/multipart, which does not report positions and
+// tolerates input that other servers interpret differently.
 func (r *Request) scanForm(contentType string) error {
 	_, parameters, err := mime.ParseMediaType(contentType)
 	if err != nil || parameters["boundary"] == "" || extendedParameter.MatchString(contentType) {

@@ -9,26 +9,28 @@ import (
 
 const (
 	byteOrderMark = "\xef\xbb\xbf"
-	// longestKey is more than the longest name of a Field with every character escaped.
+	// longestKey is a length in bytes that exceeds the longest Field name, even with every character escaped.
 	longestKey = 160
-	// maxElements limits the result of Request.Elements.
+	// maxElements is the maximum number of offsets that Request.Elements returns.
 	maxElements = 64
-	// Two quotes within denseQuotes bytes suggest more of them in the next denseRun.
+	// Two quotes within denseQuotes bytes suggest that the next denseRun bytes contain many more, so the scanner reads
+	// those eight bytes at a time.
 	denseQuotes, denseRun = 8, 512
 )
 
-// scanner checks the grammar of JSON, except for the inside of strings. They are nearly all of a prompt, what they
-// contain cannot change where they end, and the server checks them anyway.
+// scanner walks a JSON body and validates its grammar, except for the contents of strings. Strings make up nearly all
+// of a prompt, invalid contents cannot change where they end, and the server validates them anyway.
 type scanner struct {
 	request *Request
 	data    []byte
 	at      int
-	// start and elements describe the value of the current top-level member.
+	// start and elements are the start offset and the Request.Elements of the current top-level field's value.
 	start    int
 	elements []int
-	// within is the key of the member whose value is being skipped.
+	// within is the quoted key of the field whose value is being scanned.
 	within []byte
-	// place is where that value stands, and part describes the innermost object.
+	// context says what an engine expects of the current value, and part holds the media-related fields of the
+	// innermost object.
 	place      valueContext
 	part       partFields
 	linksMedia bool
@@ -71,7 +73,7 @@ func (s *scanner) peek() byte {
 	return 0
 }
 
-// value skips a value that is inside of depth objects and arrays.
+// value skips one JSON value. depth is the number of objects and arrays that enclose it.
 func (s *scanner) value(depth int) error {
 	var ok bool
 	switch s.peek() {
@@ -166,7 +168,8 @@ func (s *scanner) member(depth int) error {
 	return s.request.record(name, Span{s.start, s.at}, s.elements)
 }
 
-// text skips a string. It ends with the first quote after an even number of backslashes.
+// text skips a JSON string, and returns false if it is unterminated. A string ends at the first quote that follows an
+// even number of backslashes.
 func (s *scanner) text() bool {
 	for data, at := s.data, s.at+1; ; {
 		n := bytes.IndexByte(data[at:], '"')
@@ -188,8 +191,9 @@ func (s *scanner) text() bool {
 	}
 }
 
-// skipEscapedQuotes returns a number of bytes after the first two in which each quote follows a single backslash. It
-// looks at eight at a time, which beats a search for each quote where a prompt contains JSON or code.
+// skipEscapedQuotes returns how many bytes after the first two can be skipped because every quote in them follows a
+// single backslash. It checks eight bytes at a time, which is faster than searching for each quote when a prompt
+// contains JSON or code.
 func skipEscapedQuotes(data []byte) (skipped int) {
 	for ; len(data) >= 10; data, skipped = data[8:], skipped+8 {
 		if escaped := equalBytes(data[1:], '\\') &^ equalBytes(data, '\\'); equalBytes(data[2:], '"')&^escaped != 0 {
@@ -199,7 +203,7 @@ func skipEscapedQuotes(data []byte) (skipped int) {
 	return skipped
 }
 
-// equalBytes returns a word with the high bit set for each of the first eight bytes that is c.
+// equalBytes compares the first eight bytes of data with c. In the result, the high bit of each matching byte is set.
 func equalBytes(data []byte, c byte) uint64 {
 	const ones, low = 0x0101010101010101, 0x7f7f7f7f7f7f7f7f
 	x := binary.LittleEndian.Uint64(data) ^ ones*uint64(c)

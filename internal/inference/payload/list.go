@@ -6,16 +6,18 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// List is what is left of a JSON array in a request. It shares the memory of the request, and needs none for its items.
+// List is a cursor over the remaining items of a JSON array in a request. It shares the request's memory, and does not
+// allocate for its items.
 type List struct {
-	// rest follows the opening bracket, or the comma after the last item that was taken.
+	// rest is the unread part of the array. It starts after the opening bracket, or after the comma that follows the
+	// last item taken.
 	rest []byte
 }
 
-// Size returns the bytes that are left.
+// Size returns the number of unread bytes in the list.
 func (l *List) Size() int { return len(l.rest) }
 
-// List returns the items of a member. A member that is no JSON array has none.
+// List returns the items of an array field. The List is empty if the field is not a JSON array.
 func (r *Request) List(m Field) List {
 	rest, isArray := bytes.CutPrefix(r.Raw(m), []byte("["))
 	if r.Form || !isArray {
@@ -31,7 +33,7 @@ func (l *List) Take(n int) []byte {
 	s.peek()
 	start, end := s.at, s.at
 	for ; n > 0 && !s.atEndOfList(); n-- {
-		_ = s.value(unrecordedDepth) // Scan has checked it.
+		_ = s.value(unrecordedDepth) // Scan has already validated the JSON.
 		end = s.at
 		s.peek()
 		s.take(',')
@@ -40,7 +42,8 @@ func (l *List) Take(n int) []byte {
 	return s.data[start:end]
 }
 
-// unrecordedDepth is that of the items of a top-level member. From there on, the scanner only skips what it reads.
+// unrecordedDepth is the nesting depth of the items in a top-level field. At this depth and deeper, the scanner skips
+// values without recording fields.
 const unrecordedDepth = 2
 
 func (s *scanner) atEndOfList() bool {
@@ -48,11 +51,11 @@ func (s *scanner) atEndOfList() bool {
 	return next == ']' || next == 0
 }
 
-// Batch returns the number of prompts in a member that is a list of them, else 0. A list with a number is the tokens of one
-// prompt, between which llama.cpp also takes text.
+// Batch returns the number of prompts in a field that is a list of prompts, and 0 otherwise. A list that contains a
+// number is a single tokenized prompt; llama.cpp allows text between the tokens.
 func (r *Request) Batch(m Field) (prompts int64) {
 	raw := r.Raw(m)
-	// Questions can also be the members of an object.
+	// Questions can also be given as the fields of an object.
 	if m == Questions && bytes.HasPrefix(raw, []byte("{")) {
 		for range gjson.ParseBytes(raw).ForEach {
 			prompts++

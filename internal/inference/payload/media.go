@@ -5,13 +5,13 @@ import (
 	"slices"
 )
 
-// This file says which strings of a request are media: images, sounds, videos and files. The pick, the queue and the bill all
-// take them from here.
+// This file determines which strings in a request are media: images, audio, video and files. Load balancing, queuing
+// and usage accounting all rely on the result.
 //
-// The place of a string decides, since an engine reads base64 as text wherever it expects no media. Otherwise a client could
-// pay for one image, and have the model read a book in the description of a tool.
+// A string's position in the request decides, because an engine reads base64 as text wherever it does not expect media.
+// Otherwise a client could pay for one image, and have the model read a book in a tool description.
 
-// maxMedia limits Request.Media. Further media count as text.
+// maxMedia is the maximum length of Request.Media. Any further media count as text.
 const maxMedia = 1024
 
 // MediaIn returns the Media within a range of the body.
@@ -24,37 +24,39 @@ func (r *Request) MediaIn(within Span) []Span {
 	return r.Media[first:end]
 }
 
-// HasURLs reports whether an engine may fetch some media of the request from elsewhere.
+// HasURLs reports whether the request may refer to media that the engine has to fetch, instead of containing them
+// inline.
 func (r *Request) HasURLs() bool {
 	return r.ReferencesMedia || slices.ContainsFunc(r.Media, func(s Span) bool { return !isEncoded(r.Data[s.Start+1 : s.End-1]) })
 }
 
-// valueContext says what an engine expects of a value. The items of an array have the place of the array.
+// valueContext says what an engine expects of a JSON value, given its position in the request. Array items have the
+// same context as their array.
 type valueContext uint8
 
 const (
-	// inText has no media at any depth.
+	// inText is the context of a value that contains no media at any depth.
 	inText valueContext = iota
 	inRequest
-	// inPart is a message, a part of its content, or the result of a tool. A string there is text.
+	// inPart is the context of a message, a content part or a tool result. A string in this context is text.
 	inPart
-	// inNamedParts is an object with a part under each name.
+	// inNamedParts is the context of an object in which each field is a content part.
 	inNamedParts
-	// inMedia is a string with base64 or a link, or an object around that string.
+	// inMedia is the context of a string with base64 or a link, or of an object that wraps such a string.
 	inMedia
-	// inTensors is base64, or an object with base64 under each name.
+	// inTensors is the context of base64-encoded embeddings, or of an object with such a string in each field.
 	inTensors
-	// inFile is base64 that can have a text.
+	// inFile is the context of a base64-encoded file, which may turn out to be plain text.
 	inFile
 
-	// The members at the following places are judged together, as a part.
+	// The remaining contexts are the fields of a content part, which are evaluated together when the object ends.
 	atType
 	atData
 	atURL
 	atID
 )
 
-// of returns the place of a member of an object. The name has no quotes and no escapes.
+// of returns the context of the named field of an object whose context is p. name must be unquoted and unescaped.
 func (p valueContext) of(name []byte) valueContext {
 	switch p {
 	case inRequest:
@@ -74,7 +76,7 @@ func (p valueContext) of(name []byte) valueContext {
 func contextInRequest(name []byte) valueContext {
 	switch string(name) {
 	case "tools", "functions", "tool_choice", "response_format", "text", "chat_template_kwargs", "metadata":
-		return inText // These take any JSON, and a chat template can print it.
+		return inText // These fields accept any JSON, and a chat template can render it as text.
 	case "instances":
 		return inRequest
 	}
@@ -119,14 +121,14 @@ func contextInMedia(name []byte) valueContext {
 	return inText
 }
 
-// partFields has the members of an object whose meaning depends on each other. They come in any order.
+// partFields collects the fields of a content part that can only be interpreted together. They can appear in any order.
 type partFields struct {
 	kind, data, url, id Span
-	// earlierMedia is the number of media before the object.
+	// earlierMedia is the number of media found before the object began.
 	earlierMedia int
 }
 
-// noteString looks at any string that is no key.
+// noteString handles a string value according to its context: it records the string as media, or saves it for notePart.
 func (s *scanner) noteString(value Span) {
 	switch text := s.textOf(value); s.place {
 	case inMedia:
@@ -146,7 +148,7 @@ func (s *scanner) noteString(value Span) {
 	}
 }
 
-// notePart looks at an object that has ended.
+// notePart runs at the end of an object, and records its data, URL or ID as media if the object is a media part.
 func (s *scanner) notePart() {
 	p := &s.part
 	if p.data == (Span{}) && p.url == (Span{}) && p.id == (Span{}) {
@@ -159,14 +161,15 @@ func (s *scanner) notePart() {
 	for _, value := range [...]Span{p.data, p.url} {
 		s.addMediaIf(value != (Span{}) && isMediaOfType(kind, s.textOf(value)), value)
 	}
-	// An ID stands for media that the server has already. Some clients also give one to each message.
+	// An ID refers to media that the server already has. Some clients also give each message an ID, which is not media.
 	isMessage := kind == "message" || kind == "text" || string(s.within) == `"messages"` || s.place == inRequest
 	if p.id != (Span{}) && len(s.media) == p.earlierMedia && !isMessage {
 		s.addMediaIf(isLink(s.textOf(p.id)), p.id)
 	}
 }
 
-// isMediaOfType tells the source of an image from a document in plain text, which Anthropic's API has in the same member.
+// isMediaOfType reports whether text is media, given the type of its content part. It distinguishes an image source
+// from a plain-text document, which the Anthropic API puts in the same field.
 func isMediaOfType(kind string, text []byte) bool {
 	switch kind {
 	case "url", "image", "audio", "video", "image_generation_call", "prompt_embeds":
@@ -183,21 +186,22 @@ func (s *scanner) addMediaIf(isMedia bool, value Span) {
 	}
 }
 
-// foundMedia returns Request.Media at the end of the body.
+// foundMedia returns the sorted value for Request.Media, after the whole body has been scanned.
 func (s *scanner) foundMedia() []Span {
 	slices.SortFunc(s.media, func(a, b Span) int { return a.Start - b.Start })
 	if s.request.Has(Messages) {
-		// The documents of a reranker can be images, but a chat template prints all members of the documents of a chat.
+		// A reranker's documents can be images, but in a chat, the template renders every field of the documents as
+		// text.
 		return slices.DeleteFunc(s.media, s.request.Span(Documents).contains)
 	}
 	return s.media
 }
 
-// textOf returns a string without its quotes.
+// textOf returns the bytes of a JSON string without its quotes. It does not decode escapes.
 func (s *scanner) textOf(value Span) []byte { return s.data[value.Start+1 : value.End-1] }
 
-// noteLink sets Request.ReferencesMedia for a member whose value is a string. outer is the key of the member that it is within, or
-// nil. A link that is overlooked can crash a decode server, so the place does not matter here.
+// noteLink checks a string-valued field for a reference to media, for Request.ReferencesMedia. outer is the key of the
+// enclosing field, or nil. The valueContext is ignored here, because an overlooked link can crash a decode server.
 func (s *scanner) noteLink(outer, name []byte, value Span) {
 	if outer == nil || len(outer) > longestKey {
 		return

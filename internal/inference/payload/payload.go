@@ -1,7 +1,8 @@
-// Package payload finds the members of a request to a model in one pass over its body, without building a tree.
+// Package payload locates the fields of an inference request in a single pass over its body, without building a tree.
 //
-// Servers differ in what they read from an unusual body: the first or the last of two equal keys, a key in another case,
-// text before a form. The data plane must not route by one model while the server runs another, so such bodies are errors.
+// Servers interpret unusual bodies differently: they may use the first or the last of two duplicate keys, accept a key
+// with different capitalization, or accept text before a form. The data plane must not route by one model while the
+// server runs another, so a body whose model is ambiguous is an error.
 package payload
 
 import (
@@ -18,25 +19,25 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// MaxModel is the length of the longest name that a route can match.
+// MaxModel is the maximum length, in bytes, of a model name that a route can match.
 const MaxModel = 4096
 
-// MaxDepth is how deep objects and arrays can be nested.
+// MaxDepth is the maximum nesting depth of objects and arrays in a request body.
 const MaxDepth = 256
 
 var (
-	// ErrSyntax says that a body is neither a JSON object nor a form.
+	// ErrSyntax is returned for a body that is neither a JSON object nor a valid multipart form.
 	ErrSyntax = errors.New("the request body must be a JSON object in UTF-8, or multipart/form-data")
-	// ErrTooDeep says that a body exceeds MaxDepth.
+	// ErrTooDeep is returned for a body that is nested more deeply than MaxDepth.
 	ErrTooDeep = fmt.Errorf("the JSON in the request must not be nested more than %d levels deep", MaxDepth)
-	// ErrAmbiguousModel says that servers could read different models from a body.
+	// ErrAmbiguousModel is returned for a body from which different servers could read different model names.
 	ErrAmbiguousModel = errors.New(`the request body must contain "model" only once, in lowercase and as plain text`)
 )
 
-// Field is a top-level member of a JSON object, or a field of a form.
+// Field identifies a top-level field of a JSON request body, or a field of a multipart form.
 type Field int
 
-// The members that filters need.
+// The request fields that the proxy's filters need.
 const (
 	Model Field = iota
 	Stream
@@ -123,47 +124,52 @@ var names = [...]string{
 
 func (m Field) String() string { return names[m] }
 
-// generic reports whether other APIs can have a member of this name in any case. No route or limit depends on it.
+// generic reports whether other APIs may use a field of this name with any capitalization. Such a field does not make a
+// request ambiguous, and no route or limit depends on it.
 func (m Field) generic() bool { return Text <= m }
 
-// Span is the range of a value in Request.Data. It is zero for a member that is absent.
+// Span is the byte range of a value in Request.Data. It is zero for an absent field.
 type Span struct{ Start, End int }
 
 func (s Span) contains(other Span) bool { return s.Start <= other.Start && other.End <= s.End }
 
-// Request is a body and the places of its members.
+// Request is a scanned request body, with the positions of its known fields.
 type Request struct {
-	// Data must not be changed.
+	// Data is the raw body. It must not be modified.
 	Data []byte
-	// Form says that Data is multipart/form-data, whose values are plain text.
+	// Form is true if Data is multipart/form-data, whose values are plain text.
 	Form bool
-	// File is the content of the part of a form with that name.
+	// File is the position of the content of the form part named "file".
 	File Span
-	// Model is empty if the member is absent or not a string. It outlives the Data, so it is cut when it is longer than MaxModel.
+	// Model is the value of the model field, or empty if the field is absent or not a string. It is kept longer than
+	// Data, so a name longer than MaxModel is truncated.
 	Model string
-	// Ambiguous names a member that occurs twice or in another case. The last one in lower case counts, as for most servers.
+	// Ambiguous is the name of a field that occurs twice or with different capitalization, if there is one. The last
+	// lowercase occurrence is used, as in most servers.
 	Ambiguous string
-	// ReferencesMedia says that the server has to get an image, a sound or a video from a URL or from its cache.
+	// ReferencesMedia is true if the server has to fetch an image, audio or video from a URL or from its cache.
 	ReferencesMedia bool
-	// Media are the strings that have an image, a sound, a video or a file, or a link to one, in their order.
+	// Media are the positions of the strings that contain or link to an image, audio, video or a file, in order of
+	// appearance.
 	Media []Span
-	// Concat makes the Data of an edited copy. The default is slices.Concat.
+	// Concat allocates and builds the Data of an edited copy. The default is slices.Concat.
 	Concat func(parts ...[]byte) []byte
 
 	spans [len(names)]Span
-	// arrays has the results of Elements for the few members that have any. Copies of the Request share it.
+	// arrays holds the results of Elements for the few fields that have any. Copies of the Request share the slice.
 	arrays []array
-	// whiteSpace is the number of such bytes outside the strings of JSON.
+	// whiteSpace is the number of white space bytes outside JSON strings.
 	whiteSpace int
 }
 
-// array is a member, and where its first objects end.
+// array records the offsets at which the first objects of an array-valued field end.
 type array struct {
 	member Field
 	ends   []int
 }
 
-// Scan reads a body. Whatever is not declared as a form is read as JSON, as clients are careless about the type.
+// Scan parses a request body and locates its fields. A body that is not declared as a multipart form is parsed as JSON,
+// because clients are careless about the Content-Type.
 func Scan(data []byte, contentType string) (*Request, error) {
 	const form = "multipart/form-data"
 	r := &Request{Data: data, Form: len(contentType) >= len(form) && strings.EqualFold(contentType[:len(form)], form)}
@@ -189,7 +195,7 @@ func (r *Request) model() string {
 	return name
 }
 
-// record notes the value of a key, if that is a Field.
+// record stores the position of a key's value if the key is a known Field, and detects ambiguous keys.
 func (r *Request) record(key []byte, value Span, elements []int) error {
 	for m, name := range &names {
 		// Servers written in Go ignore the case of keys.
@@ -213,7 +219,7 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 	return nil
 }
 
-// place sets the Span and the Elements of a member.
+// setField stores the Span and the Elements of a field.
 func (r *Request) place(m Field, value Span, elements []int) {
 	r.spans[m] = value
 	if r.Elements(m) != nil {
@@ -224,10 +230,10 @@ func (r *Request) place(m Field, value Span, elements []int) {
 	}
 }
 
-// Span returns where the value of a member is.
+// Span returns the position of a field's value in Data. It is zero if the field is absent.
 func (r *Request) Span(m Field) Span { return r.spans[m] }
 
-// Raw returns the value of a member as it was sent, or nil.
+// Raw returns a field's value exactly as it was sent, or nil if the field is absent.
 func (r *Request) Raw(m Field) []byte {
 	if s := r.spans[m]; s != (Span{}) {
 		return r.Data[s.Start:s.End:s.End]
@@ -235,10 +241,11 @@ func (r *Request) Raw(m Field) []byte {
 	return nil
 }
 
-// Has reports whether a member is present and not null.
+// Has reports whether a field is present and not null.
 func (r *Request) Has(m Field) bool { return r.Raw(m) != nil && string(r.Raw(m)) != "null" }
 
-// Inner returns a member of an object within a request. Of two with one name that is the last, as for the engines.
+// Inner returns the named field of an object nested in a request. If the name occurs more than once, the last value
+// wins, as it does in the engines.
 func Inner(object gjson.Result, name string) (value gjson.Result) {
 	for key, v := range object.ForEach {
 		if key.Str == name {
@@ -248,7 +255,8 @@ func Inner(object gjson.Result, name string) (value gjson.Result) {
 	return value
 }
 
-// Elements returns where in Raw the first objects of an array end, such as the messages of a chat.
+// Elements returns the offsets in Raw at which the first objects of an array field end, for example the messages of a
+// chat.
 func (r *Request) Elements(m Field) []int {
 	for _, a := range r.arrays {
 		if a.member == m {
@@ -258,7 +266,7 @@ func (r *Request) Elements(m Field) []int {
 	return nil
 }
 
-// Text returns the value of a member if it is a string.
+// Text returns the decoded value of a string field, or "" if the field is absent or not a string.
 func (r *Request) Text(m Field) string {
 	raw := r.Raw(m)
 	if r.Form {
@@ -277,15 +285,16 @@ func (r *Request) Text(m Field) string {
 	return text
 }
 
-// needsDecoding is false for the bytes that always stand for themselves in a string of JSON.
+// needsDecoding reports whether a byte in a JSON string requires the full decoder. It is false for bytes that always
+// stand for themselves.
 func needsDecoding(b byte) bool { return b < ' ' || b > '~' || b == '\\' }
 
-// scalar returns a value without its quotes, since vLLM converts strings to the type that it expects.
+// scalar returns a field's value without quotes, because vLLM converts strings to the type that it expects.
 func (r *Request) scalar(m Field) string {
 	return strings.TrimSpace(cmp.Or(r.Text(m), string(r.Raw(m))))
 }
 
-// Bool reports whether a server can take a member for true.
+// Bool reports whether a server could interpret a field's value as true. That includes values such as "yes" and 1.
 func (r *Request) Bool(m Field) bool {
 	switch strings.ToLower(r.scalar(m)) {
 	case "true", "t", "yes", "y", "on":
@@ -297,7 +306,8 @@ func (r *Request) Bool(m Field) bool {
 	return n == 1
 }
 
-// Int returns the value of a member if it is a number. It is clamped to 32 bits, so that two can be multiplied.
+// Int returns a field's value if it is a number, quoted or not. The result is clamped to 32 bits, so that two results
+// can be multiplied without overflow.
 func (r *Request) Int(m Field) (int64, bool) {
 	if r.Raw(m) == nil {
 		return 0, false
@@ -309,22 +319,23 @@ func (r *Request) Int(m Field) (int64, bool) {
 	return int64(max(min(f, math.MaxInt32), math.MinInt32)), true
 }
 
-// Edit gives a member a value, which is JSON, or plain text in a form.
+// Edit sets a field to a new value. Value is JSON, or plain text if the request is a form.
 type Edit struct {
 	Field Field
 	Value []byte
 }
 
-// ModelEdit returns the Edit that names another model.
+// ModelEdit returns an Edit that changes the request's model to name.
 func (r *Request) ModelEdit(name string) Edit {
 	if r.Form {
 		return Edit{Model, []byte(name)}
 	}
-	quoted, _ := json.Marshal(name) // It is a string.
+	quoted, _ := json.Marshal(name) // Marshaling a string cannot fail.
 	return Edit{Model, quoted}
 }
 
-// With returns a copy with the edits. All other bytes stay. An absent member is added to JSON, but not to a form.
+// With returns a copy of the request with the edits applied and all other bytes unchanged. An absent field is added to
+// a JSON body, but not to a form.
 func (r *Request) With(edits ...Edit) *Request {
 	edited := *r
 	for _, edit := range edits {

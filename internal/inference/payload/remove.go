@@ -7,11 +7,12 @@ import (
 	"sort"
 )
 
-// maxNesting is how many objects deep Without looks. Each level is scanned again.
+// maxNesting is how many levels of objects Without searches. Each level is scanned again.
 const maxNesting = 3
 
-// Without returns a copy of JSON without every member whose name is unwanted, or r itself if it has none. It also looks into the
-// objects whose names are nested. Spaces take the place of a member, so all others stay where they are.
+// Without returns a copy of a JSON request without the fields for which unwanted returns true, or r itself if there are
+// none. It also searches the objects for whose names nested returns true. Removed fields are overwritten with spaces,
+// so all other fields keep their positions.
 func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	search := removal{data: r.Data, unwanted: unwanted, nested: nested}
 	search.object(bytes.IndexByte(r.Data, '{'), 1)
@@ -34,8 +35,8 @@ func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	return &edited
 }
 
-// Replace returns the parts of JSON that lacks the unwanted members of the top level, and ends with further ones, such as
-// `"a":1,"b":2`. The parts share the memory of Data. Without a function, it does not have to scan.
+// Replace returns the pieces of a JSON body from which the unwanted top-level fields are removed, and to which fields,
+// such as `"a":1,"b":2`, is appended. The pieces share memory with Data. If unwanted is nil, the body is not scanned.
 func (r *Request) Replace(unwanted func(name string) bool, members []byte) (parts [][]byte) {
 	search := removal{data: r.Data, unwanted: unwanted, nested: func(string) bool { return false }}
 	if unwanted != nil {
@@ -55,14 +56,14 @@ func (r *Request) Replace(unwanted func(name string) bool, members []byte) (part
 	return append(parts, members, r.Data[end:])
 }
 
-// removal finds what must go from JSON that Scan has accepted.
+// removal finds the byte ranges to remove from a JSON body that Scan has accepted.
 type removal struct {
 	data             []byte
 	unwanted, nested func(name string) bool
 	spans            []Span
 }
 
-// object adds the unwanted members of the object at a position, each with one comma.
+// object adds the unwanted fields of the object that starts at the given offset, each together with one comma.
 func (m *removal) object(at, level int) {
 	s := scanner{data: m.data, at: at + 1}
 	for first, kept := true, false; ; first = false {
@@ -78,13 +79,13 @@ func (m *removal) object(at, level int) {
 		s.peek()
 		s.take(':')
 		isObject, value := s.peek() == '{', s.at
-		_ = s.value(2) // It is valid. At this depth, the scanner records nothing.
+		_ = s.value(2) // The JSON is already validated. At this depth, the scanner does not record fields.
 		if m.unwanted(name) {
 			m.add(previous, s.at)
 			continue
 		}
 		if !first && !kept {
-			m.add(previous, key) // It is the first member now, and loses its comma.
+			m.add(previous, key) // This field becomes the first, so remove the comma before it.
 		}
 		if kept = true; isObject && level < maxNesting && m.nested(name) {
 			m.object(value, level+1)
@@ -92,7 +93,7 @@ func (m *removal) object(at, level int) {
 	}
 }
 
-// covers reports whether a value is within a removed member.
+// covers reports whether a value lies within a removed field.
 func (m *removal) covers(value Span) bool {
 	i := sort.Search(len(m.spans), func(i int) bool { return m.spans[i].End > value.Start })
 	return i < len(m.spans) && m.spans[i].contains(value)
@@ -106,7 +107,7 @@ func (m *removal) add(start, end int) {
 	}
 }
 
-// nameOf returns the text of a quoted key.
+// nameOf returns a quoted JSON key without its quotes and with its escapes decoded.
 func nameOf(key []byte) (name string) {
 	if bytes.IndexByte(key, '\\') < 0 || json.Unmarshal(key, &name) != nil {
 		return string(key[1 : len(key)-1])

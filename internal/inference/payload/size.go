@@ -5,10 +5,11 @@ import (
 	"math/bits"
 )
 
-// MaxEscape is the length of the longest escape in a string of JSON.
+// MaxEscape is the length of the longest escape sequence in a JSON string.
 const MaxEscape = len(`\u0000`)
 
-// TextSize returns the TextSize of the whole body, or the size of a form.
+// TextSize returns the size of a JSON body without white space between tokens and with its escapes decoded. For a form,
+// it returns the raw size.
 func (r *Request) TextSize() int {
 	if r.Form {
 		return len(r.Data)
@@ -16,18 +17,19 @@ func (r *Request) TextSize() int {
 	return UnescapedSize(r.Data) - r.whiteSpace
 }
 
-// WeightedSize returns the TextSize of the whole body, in which each of the Media counts as mediaSize. Models differ in what they make
-// of an image, but hardly by its size in bytes.
+// WeightedSize returns the TextSize of the whole body, counting each of the Media as mediaSize bytes. The token cost of
+// an image varies by model, but hardly depends on its size in bytes.
 func (r *Request) WeightedSize(mediaSize int) int {
 	return r.TextSize() + r.mediaSurplus(Span{0, len(r.Data)}, mediaSize)
 }
 
-// WeightedSizeOf is WeightedSize for one value in the body.
+// WeightedSizeOf returns the TextSize of one value in the body, counting each of the Media in it as mediaSize bytes.
 func (r *Request) WeightedSizeOf(value Span, mediaSize int) int {
 	return TextSize(r.Data[value.Start:value.End]) + r.mediaSurplus(value, mediaSize)
 }
 
-// mediaSurplus returns how much more the media within a value weigh than their strings.
+// mediaSurplus returns the size adjustment for counting each of the media within a value as mediaSize instead of its
+// actual length. The result can be negative.
 func (r *Request) mediaSurplus(value Span, mediaSize int) (surplus int) {
 	for _, s := range r.MediaIn(value) {
 		surplus += mediaSize - UnescapedSize(r.Data[s.Start:s.End])
@@ -35,10 +37,11 @@ func (r *Request) mediaSurplus(value Span, mediaSize int) (surplus int) {
 	return surplus
 }
 
-// TextSize returns the size of a JSON value without the white space between its parts, and with its strings in plain UTF-8.
+// TextSize returns the size of a JSON value without the white space outside its strings, and with its strings in plain
+// UTF-8.
 //
-// Use it wherever a size stands for a number of tokens. Encoders spell the same prompt very differently: Python's writes
-// six bytes for a Cyrillic letter, where JavaScript's writes two.
+// Use it wherever a size approximates a number of tokens. JSON encoders write the same prompt very differently:
+// Python's uses six bytes for a Cyrillic letter, while JavaScript's uses two.
 func TextSize(value []byte) int { return UnescapedSize(value) - whiteSpaceIn(value) }
 
 // whiteSpaceIn counts the white space outside the strings of a value.
@@ -72,8 +75,8 @@ func UnescapedSize(data []byte) int {
 	}
 }
 
-// countShortEscapes counts escapes such as \n, and stops before it reaches \u or \\. It looks at eight bytes at a time,
-// which beats a search for each escape where a prompt contains code.
+// countShortEscapes counts two-byte escapes such as \n, and stops before it reaches \u or \\. It checks eight bytes at
+// a time, which is faster than searching for each escape when a prompt contains code.
 func countShortEscapes(data []byte) (skipped, escapes int) {
 	for ; len(data) > 8; data, skipped = data[8:], skipped+8 {
 		backslashes := equalBytes(data, '\\')
@@ -85,14 +88,16 @@ func countShortEscapes(data []byte) (skipped, escapes int) {
 	return skipped, escapes
 }
 
-// EscapeSize returns the length of the escape with which data begins, and the size in UTF-8 of what it stands for.
+// EscapeSize returns the length of the escape sequence at the start of data, and the UTF-8 size of the character that
+// it encodes.
 func EscapeSize(data []byte) (length, size int) {
 	if len(data) < MaxEscape || data[1] != 'u' {
 		return min(len(`\n`), len(data)), 1
 	}
-	// Hexadecimal digits have the order of their characters in either case, so they need not be decoded.
+	// Hexadecimal digits compare in the same order as their characters, in upper or lower case, so they need not be
+	// decoded.
 	switch digits := data[len(`\u`):MaxEscape]; {
-	case (digits[0] == 'd' || digits[0] == 'D') && digits[1] >= '8': // It is one half of a surrogate pair.
+	case (digits[0] == 'd' || digits[0] == 'D') && digits[1] >= '8': // One half of a surrogate pair
 		return MaxEscape, 2
 	case digits[0] > '0' || digits[1] >= '8': // U+0800 and above
 		return MaxEscape, 3

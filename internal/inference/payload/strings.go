@@ -5,8 +5,8 @@ import (
 	"iter"
 )
 
-// Strings yields the string values in a range of JSON at any depth, each with the last key before it. Both are as they were
-// sent, without their quotes. The range must not begin inside of a string.
+// Strings yields the string values in a range of the JSON body at any depth, each with the most recent key before it.
+// Keys and values are unquoted but not unescaped. The range must not begin inside a string.
 func (r *Request) Strings(within Span) iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, value []byte) bool) {
 		s := scanner{data: r.Data[:within.End], at: within.Start}

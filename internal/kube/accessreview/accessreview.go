@@ -1,4 +1,4 @@
-// Package accessreview asks the API server who has a token, and what a user may do.
+// Package accessreview asks the API server which user a token belongs to, and what a user is allowed to do.
 //
 // The authorizers of k8s.io/apiserver do the same, but they link gRPC and text/template. That makes the manager's
 // binary much larger, and the binary accounts for much of its memory.
@@ -21,13 +21,13 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// TTL says how long answers are kept.
+// TTL sets how long results are cached: for token reviews, for allowed requests and for denied requests.
 type TTL struct{ Token, Allowed, Denied time.Duration }
 
-// maxAnswers limits the memory that unknown clients can take.
+// maxCachedResults is the size of each cache. It limits the memory that unauthenticated clients can consume.
 const maxAnswers = 4096
 
-// Reviews sends TokenReviews and SubjectAccessReviews, and keeps the answers for a while.
+// Reviews sends TokenReviews and SubjectAccessReviews, and caches their results.
 type Reviews struct {
 	tokens           authenticationclient.TokenReviewInterface
 	permissions      authorizationclient.SubjectAccessReviewInterface
@@ -35,7 +35,7 @@ type Reviews struct {
 	users, decisions *cache.LRUExpireCache
 }
 
-// NewReviews returns Reviews for an API server.
+// NewReviews returns a Reviews that uses the given API server and caches results for the durations in ttl.
 func NewReviews(config *rest.Config, httpClient *http.Client, ttl TTL) (*Reviews, error) {
 	authentication, err := authenticationclient.NewForConfigAndClient(config, httpClient)
 	if err != nil {
@@ -64,7 +64,7 @@ func (r *Reviews) authenticate(ctx context.Context, token string) (authenticatio
 	return answer.Status, nil
 }
 
-// About returns a review of a user, to which the caller adds the attributes.
+// About returns a SubjectAccessReview for a user. The caller adds the attributes to check.
 func About(user *authenticationv1.UserInfo) *authorizationv1.SubjectAccessReview {
 	extra := make(map[string]authorizationv1.ExtraValue, len(user.Extra))
 	for key, values := range user.Extra {
@@ -75,7 +75,7 @@ func About(user *authenticationv1.UserInfo) *authorizationv1.SubjectAccessReview
 	}}
 }
 
-// Allowed returns the answer to a review.
+// Allowed reports whether the API server allows the access that a review describes. The result may come from the cache.
 func (r *Reviews) Allowed(ctx context.Context, review *authorizationv1.SubjectAccessReview) (bool, error) {
 	question, err := json.Marshal(review.Spec)
 	if err != nil {
@@ -97,7 +97,8 @@ func (r *Reviews) Allowed(ctx context.Context, review *authorizationv1.SubjectAc
 	return answer.Status.Allowed, nil
 }
 
-// ask tries twice, because client-go does not repeat a POST after a broken connection.
+// createWithRetry creates a review and retries once on error, because client-go does not retry a POST after a broken
+// connection.
 func ask[T any](ctx context.Context, create func(context.Context, T, metav1.CreateOptions) (T, error), review T) (T, error) {
 	if answer, err := create(ctx, review, metav1.CreateOptions{}); err == nil {
 		return answer, nil

@@ -13,10 +13,11 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
 
-// reviewTimeout limits the wait of a scrape for the API server.
+// reviewTimeout limits how long a metrics scrape waits for the API server.
 const reviewTimeout = 30 * time.Second
 
-// MetricsFilter admits the bearer tokens of users who have a permission for the path.
+// MetricsFilter returns a filter for the metrics server. It admits a request only if its bearer token belongs to a user
+// who is authorized for the path.
 func MetricsFilter(config *rest.Config, httpClient *http.Client) (metricsserver.Filter, error) {
 	reviews, err := NewReviews(config, httpClient, TTL{Token: time.Minute, Allowed: 5 * time.Minute, Denied: 30 * time.Second})
 	if err != nil {

@@ -28,8 +28,8 @@ const (
 	namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 )
 
-// Config returns the client configuration of a program, with the value of its flag --kubeconfig. It does not connect to
-// the API server. Requests are not limited in the client: the API server's Priority and Fairness applies.
+// Config returns a program's client configuration, given the value of its --kubeconfig flag. It does not connect to the
+// API server. Client-side rate limiting is disabled in favor of API Priority and Fairness.
 func Config(program, kubeconfig string) (*rest.Config, error) {
 	var cfg *rest.Config
 	var err error
@@ -64,9 +64,9 @@ func namespaceIn(file string) string {
 	return DefaultNamespace
 }
 
-// WaitForResources returns the resources of an API. It repeats failed requests until ctx is done. When all nodes of a
-// cluster restart, Gangway starts before the API server. If it exited, the kubelet would wait for up to 5 minutes before
-// it starts the container again, and the webhooks would not be available.
+// WaitForResources returns the resources of an API group version. It retries failed requests, except for NotFound,
+// until ctx is done. When all nodes of a cluster restart, Gangway starts before the API server. If it exited, the
+// kubelet would wait up to 5 minutes before restarting the container, and the webhooks would be unavailable meanwhile.
 func WaitForResources(ctx context.Context, client *discovery.DiscoveryClient, groupVersion string) (list *metav1.APIResourceList, err error) {
 	_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 		l, failure := client.ServerResourcesForGroupVersionWithContext(ctx, groupVersion)
@@ -77,7 +77,7 @@ func WaitForResources(ctx context.Context, client *discovery.DiscoveryClient, gr
 		if err == nil {
 			ctrl.Log.Info("Waiting for the API server", "error", failure.Error())
 		}
-		if err == nil || ctx.Err() == nil { // The end of ctx is not the cause.
+		if err == nil || ctx.Err() == nil { // Do not replace the real cause with the cancellation of ctx.
 			err = failure
 		}
 		return false, nil

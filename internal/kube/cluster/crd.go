@@ -11,18 +11,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// CRDVersion is what a cluster has of one version of a custom resource.
+// CRDVersion describes whether a cluster serves one version of a custom resource, and with which fields.
 type CRDVersion struct {
-	// Installed: the CRD exists and offers the version, so there may be objects.
+	// Installed is true if the CRD exists and serves the version, so objects may exist.
 	Installed bool
-	// Available: the CRD is also established and not being deleted, so objects can be created.
+	// Available is true if the CRD is also established and not being deleted, so objects can be created.
 	Available bool
 	// SpecFields are the sorted names of the fields of the spec, if the version is available.
 	SpecFields []string
 }
 
-// DetectCRD reads a CRD. Discovery cannot replace that: an API server that starts does not list all kinds at once.
-// A missing CRD is no error.
+// DetectCRD reads a CRD and returns the state of one of its versions. A missing CRD is not an error. Discovery is no
+// substitute, because an API server that is starting up does not list all kinds immediately.
 func DetectCRD(ctx context.Context, live client.Reader, name, version string) (CRDVersion, error) {
 	crd := &apiextensionsv1.CustomResourceDefinition{}
 	switch err := live.Get(ctx, client.ObjectKey{Name: name}, crd); {

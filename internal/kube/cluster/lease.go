@@ -18,25 +18,25 @@ import (
 // LeaseName is the name of the Lease that the leader of Gangway's controllers holds.
 const LeaseName = "gangway"
 
-// ErrLeaseExpired is the error of writes after the Lease has expired.
+// ErrLeaseExpired is returned for writes that are attempted after the leader's Lease has expired.
 var ErrLeaseExpired = errors.New("this replica's Lease has expired, so another replica may be the leader")
 
-// leaseGuard rejects writes after the Lease has expired. A leader whose process or machine was suspended
-// continues where it stopped, with old caches, and client-go notices the loss of the Lease only after the renew
-// deadline. Meanwhile the new leader is at work.
+// leaseGuard is a RoundTripper that rejects writes after the leader election Lease has expired. A leader whose process
+// or machine was suspended resumes with stale caches, and client-go notices the lost Lease only after the renew
+// deadline. By then, a new leader is already active.
 type leaseGuard struct {
 	next     http.RoundTripper
 	clock    clock.PassiveClock
 	lease    string // the name of the Lease
 	duration time.Duration
-	renewed  *atomic.Int64 // when the last renewal was sent, in Unix nanoseconds; 0: this replica never was the leader
+	renewed  *atomic.Int64 // when the last successful renewal was sent, in Unix nanoseconds, or 0 if this replica has never been the leader
 }
 
 // GuardLease returns a copy of the configuration whose clients do not write after the Lease for leader election has
 // expired.
 func GuardLease(cfg *rest.Config, lease string, duration time.Duration) *rest.Config {
 	cfg = rest.CopyConfig(cfg)
-	renewed := &atomic.Int64{} // all clients share it
+	renewed := &atomic.Int64{} // All clients of this configuration share the value.
 	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &leaseGuard{next: next, clock: clock.RealClock{}, lease: lease, duration: duration, renewed: renewed}
 	})
@@ -62,8 +62,8 @@ func (g *leaseGuard) RoundTrip(req *http.Request) (*http.Response, error) {
 // WrappedRoundTripper returns the transport that sends the requests. client-go uses it to cancel them.
 func (g *leaseGuard) WrappedRoundTripper() http.RoundTripper { return g.next }
 
-// onlyLeaderSends reports whether a request is a write of the leader. All replicas check permissions and tokens,
-// send dry runs, and write caBundle.
+// onlyLeaderSends reports whether a request is a write that only the leader makes. It excludes access and token
+// reviews, dry runs and caBundle updates, which all replicas send.
 func onlyLeaderSends(req *http.Request) bool {
 	return req.Method != http.MethodGet && !req.URL.Query().Has("dryRun") &&
 		!hasGroup(req, authenticationv1.GroupName) && !hasGroup(req, authorizationv1.GroupName) &&

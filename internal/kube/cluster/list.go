@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// CanList reports whether the API server serves a kind that is no CRD, and this client may list it in a namespace. A watch
-// of any other kind would never sync. live must not be a cached reader.
+// CanList reports whether the API server serves a built-in kind, and this client may list it in the namespace. If not,
+// a watch of the kind would never sync. live must not be a cached reader.
 func CanList(ctx context.Context, live client.Reader, list client.ObjectList, namespace string) (bool, error) {
 	switch err := live.List(ctx, list, client.InNamespace(namespace), client.Limit(1)); {
 	case err == nil:

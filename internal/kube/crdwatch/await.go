@@ -23,8 +23,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
-// Await returns nil when the API server serves a custom resource. While its CRD is not installed, it calls missing and makes
-// no request until the CRD changes.
+// Await blocks until the API server serves the custom resource, and then returns nil. While the CRD is not installed,
+// it calls missing and makes no further requests until the CRD changes.
 func Await(ctx context.Context, mgr ctrl.Manager, example client.Object, missing func()) error {
 	kind, err := apiutil.GVKForObject(example, mgr.GetScheme())
 	if err != nil {
@@ -50,7 +50,7 @@ func Await(ctx context.Context, mgr ctrl.Manager, example client.Object, missing
 		}
 		var retry <-chan time.Time
 		if installed || err != nil {
-			// Discovery lists a kind some time after its CRD is established, and after the start of the API server.
+			// Discovery lists a kind only some time after its CRD is established, or after the API server starts.
 			retry = time.After(backoff.Step())
 		} else {
 			missing()
@@ -77,7 +77,7 @@ func isInstalled(ctx context.Context, mgr ctrl.Manager, resource schema.GroupVer
 	return false, nil
 }
 
-// watchCRD reports the changes of a CRD until the context ends.
+// watchCRD returns a channel that is signaled when the named CRD is added or updated, until the context ends.
 func watchCRD(ctx context.Context, mgr ctrl.Manager, name string) (<-chan struct{}, error) {
 	changes := make(chan struct{}, 1)
 	notify := func(o any) {
@@ -94,7 +94,8 @@ func watchCRD(ctx context.Context, mgr ctrl.Manager, name string) (<-chan struct
 	return changes, nil
 }
 
-// handleCRDs gives the events of all CRDs to a handler until the context ends. All callers share one watch, which gets no schemas.
+// handleCRDs passes the events of all CRDs to a handler until the context ends. All callers share one metadata-only
+// watch, which does not receive the schemas.
 func handleCRDs(ctx context.Context, mgr ctrl.Manager, h toolscache.ResourceEventHandler) error {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
@@ -106,12 +107,12 @@ func handleCRDs(ctx context.Context, mgr ctrl.Manager, h toolscache.ResourceEven
 	if err != nil {
 		return err
 	}
-	context.AfterFunc(ctx, func() { _ = informer.RemoveEventHandler(registration) }) // It fails only for a foreign registration.
+	context.AfterFunc(ctx, func() { _ = informer.RemoveEventHandler(registration) }) // This fails only for a registration from another informer.
 	return nil
 }
 
-// Kind watches a custom resource as soon as it is served. The controller does not wait for that. The source of the library
-// would poll, and log an error each time.
+// Kind returns a source that starts watching a custom resource as soon as the API server serves it. The controller does
+// not wait for that. controller-runtime's own source would poll, and log an error each time.
 func Kind(mgr ctrl.Manager, example client.Object, h handler.EventHandler, predicates ...predicate.Predicate) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		go func() {

@@ -10,17 +10,18 @@ import (
 )
 
 const (
-	// SchemaDelay is the time that API servers usually need to use a changed CRD. No event tells when they do.
+	// SchemaDelay is how long API servers usually take to start using a changed CRD. No event signals when they do.
 	SchemaDelay = 5 * time.Second
-	// slowSchemaDelay is enough for an overloaded API server, and for an informer that waits before it lists again.
+	// slowSchemaDelay is a longer wait for a changed CRD to take effect. It allows for an overloaded API server, and
+	// for an informer that backs off before it lists again.
 	slowSchemaDelay = time.Minute
 )
 
-// AfterUpgrade watches a CRD until the context ends, and calls readAgain twice after each change: when the new schema is
-// usually in use, and when it surely is.
+// AfterUpgrade watches a CRD until the context ends, and calls readAgain twice after each change: once when the new
+// schema is usually in use, and again after a safe margin.
 //
-// An API server drops unknown fields and adds defaults whenever it reads an object. So a new schema changes objects without
-// an event and without a new generation, and whatever a program remembers of a generation is out of date.
+// An API server drops unknown fields and adds defaults whenever it reads an object. A new schema therefore changes
+// objects without an event or a new generation, and anything that a program has cached by generation becomes stale.
 func AfterUpgrade(ctx context.Context, mgr ctrl.Manager, crd string, readAgain func()) error {
 	return handleCRDs(ctx, mgr, toolscache.ResourceEventHandlerFuncs{UpdateFunc: func(o, n any) {
 		before, now := o.(metav1.Object), n.(metav1.Object)

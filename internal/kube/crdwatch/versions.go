@@ -1,8 +1,9 @@
-// Package crdwatch lets the Gateway's control plane work with the CRDs that a cluster has, now or later.
+// Package crdwatch lets the Gateway's control plane work with whichever CRDs a cluster has, including CRDs that are
+// installed or upgraded later.
 //
-// The code knows one version of each kind. Where the cluster serves another one with the same fields, Transport and Mapper
-// make it look like the known one. They keep no state, so an upgrade of the CRDs needs no restart: a watch that ends
-// continues in the version that is served then.
+// The code is written for one version of each kind. If the cluster serves another version with the same fields,
+// Transport and Mapper make it look like the expected version. They are stateless, so upgrading the CRDs does not
+// require a restart: a watch that ends resumes with the version that is served at that time.
 package crdwatch
 
 import (
@@ -21,7 +22,8 @@ import (
 
 const gatewayAPI = "gateway.networking.k8s.io"
 
-// alternatives are the versions that can replace the known one, the best first.
+// alternatives maps each resource version that the code expects to the versions that can replace it, in order of
+// preference.
 var alternatives = map[schema.GroupVersionResource][]string{
 	{Group: gatewayAPI, Version: "v1", Resource: "referencegrants"}:    {"v1beta1"},
 	{Group: gatewayAPI, Version: "v1", Resource: "backendtlspolicies"}: {"v1alpha3"},
@@ -33,14 +35,15 @@ var alternatives = map[schema.GroupVersionResource][]string{
 	{Group: "multicluster.x-k8s.io", Version: "v1alpha1", Resource: "serviceimports"}: {"v1beta1"},
 }
 
-// resourceOf works for kinds that are not served.
+// resourceOf derives a kind's resource name without discovery, so it also works for kinds that are not served.
 func resourceOf(kind schema.GroupVersionKind) schema.GroupVersionResource {
 	resource, _ := meta.UnsafeGuessKindToResource(kind)
 	resource.Resource = strings.Replace(resource.Resource, "gatewaies", "gateways", 1)
 	return resource
 }
 
-// Mapper is the MapperProvider of a manager that uses Transport.
+// Mapper returns a RESTMapper that also maps a kind if only an alternative version is served. Use it as the
+// MapperProvider of a manager that uses Transport.
 func Mapper(cfg *rest.Config, c *http.Client) (meta.RESTMapper, error) {
 	discovered, err := apiutil.NewDynamicRESTMapper(cfg, c)
 	return mapper{discovered}, err
@@ -65,7 +68,8 @@ func (m mapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RE
 	return nil, err
 }
 
-// Transport repeats a request in the other versions of its kind if the API server responds with status 404.
+// Transport returns a RoundTripper that retries a request with the alternative versions of its resource if the API
+// server responds with status 404.
 func Transport(next http.RoundTripper) http.RoundTripper { return transport{next} }
 
 type transport struct{ next http.RoundTripper }
@@ -117,13 +121,13 @@ func (t transport) repeat(r *http.Request, known, other string) (*http.Response,
 	return response, err
 }
 
-// converter changes apiVersion in JSON that has one document or watch event on each line. The text of users cannot match,
-// because quotes are escaped in strings.
+// converter is a reader that rewrites apiVersion in JSON with one document or watch event per line. User-supplied text
+// cannot match by accident, because quotes are escaped in strings.
 type converter struct {
 	io.Closer
 	lines    *bufio.Reader
 	from, to []byte
-	// rest is what was not returned yet of a line, and err follows it.
+	// rest is the unread part of the current line, and err is returned once rest is consumed.
 	rest []byte
 	err  error
 }

@@ -1,4 +1,5 @@
-// Package hostindex finds in a cache the models whose hosts overlap on a listener. Its keys have the form LISTENER/HOST.
+// Package hostindex uses a cache index to find the models whose hostnames overlap on a Gateway listener. Its keys have
+// the form LISTENER/HOST.
 package hostindex
 
 import (
@@ -15,10 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
-// below marks the value under which a wildcard finds the hosts that it covers.
+// below is the prefix of the index values through which a wildcard host finds the hosts that it covers.
 const below = "below "
 
-// IndexValues returns the values of an object in the index.
+// IndexValues returns the index values for an object with the given key: the key itself, and one value for each
+// wildcard that covers its host.
 func IndexValues(key string) []string { return append(wildcards(below, key), key) }
 
 func wildcards(mark, key string) []string {
@@ -30,8 +32,8 @@ func wildcards(mark, key string) []string {
 	return keys
 }
 
-// List returns the ModelServings and VLLMServices whose host overlaps with that of key, without those that are being
-// deleted. They share their memory with the cache.
+// List returns the ModelServings and VLLMServices whose host overlaps with the host in key, excluding any that are
+// being deleted. The objects share memory with the cache.
 func List(ctx context.Context, cache client.Reader, index, key string) ([]client.Object, error) {
 	var found []client.Object
 	add := func(item runtime.Object) error {
@@ -45,7 +47,7 @@ func List(ctx context.Context, cache client.Reader, index, key string) ([]client
 			if err := cache.List(ctx, list, client.MatchingFields{index: value}, client.UnsafeDisableDeepCopy); err != nil {
 				return nil, fmt.Errorf("list the models on the host %s: %w", key, err)
 			}
-			_ = meta.EachListItem(list, add) // Both are lists, and add does not fail.
+			_ = meta.EachListItem(list, add) // This cannot fail, because both values are lists and add never returns an error.
 		}
 	}
 	return found, nil

@@ -54,7 +54,7 @@ func AdmittedWorkloads(ctx context.Context, from client.Reader, ms metav1.Object
 	return &list.Items, nil
 }
 
-// ForDeployment reads what the planner needs for a model's Deployment, which can be nil.
+// ForDeployment reads the Kueue state that the planner needs for a model's Deployment. d can be nil.
 func ForDeployment(
 	ctx context.Context, cache, live client.Reader, s kueue.Scheduler, model metav1.Object, d *appsv1.Deployment, pods []*corev1.Pod,
 ) (o kueue.ForDeployment, err error) {

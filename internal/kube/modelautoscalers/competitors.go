@@ -16,15 +16,16 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// groups are the API groups of the kinds that can be scaled. Other projects may have kinds of the same names.
+// groups maps each scalable kind to its API group, because other projects may have kinds with the same names.
 var groups = map[string]string{
 	workloadv1alpha1.ModelServingKind:      workloadv1alpha1.GroupVersion.Group,
 	aiinfrav1alpha1.VLLMServiceKind:        aiinfrav1alpha1.GroupVersion.Group,
 	gangwayv1alpha1.RoleScalingAdapterKind: gangwayv1alpha1.GroupName,
 }
 
-// Competitor describes the autoscaler that takes precedence over a, or returns "". That is any HPA, because an HPA ignores other
-// autoscalers, or an older ModelAutoscaler. KEDA scales through an HPA.
+// Competitor describes an autoscaler with an overlapping target that takes precedence over a, or returns "" if there is
+// none. An older ModelAutoscaler takes precedence, and so does any HPA, because an HPA ignores other autoscalers. This
+// covers KEDA, which scales through an HPA.
 func (s Set) Competitor(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler) (string, error) {
 	hpas, err := s.hpasOf(ctx, from, s.SubjectOf(a))
 	if err != nil {
@@ -44,11 +45,11 @@ func (s Set) Competitor(ctx context.Context, from client.Reader, a *gangwayv1alp
 	if len(rivals) == 0 {
 		return "", nil
 	}
-	// A cache lists in random order, and the message must not change.
+	// A cache lists objects in random order, so pick the minimum to keep the message stable.
 	return slices.Min(rivals), nil
 }
 
-// hpasOf returns the HPAs that would answer the same load as an autoscaler of the subject.
+// hpasOf returns the HPAs that would react to the same load as an autoscaler of the subject.
 func (s Set) hpasOf(ctx context.Context, from client.Reader, subject Subject) ([]autoscalingv2.HorizontalPodAutoscaler, error) {
 	var list autoscalingv2.HorizontalPodAutoscalerList
 	hpas, err := listByTarget(ctx, from, subject.Model.Namespace, s.targetsOf(subject.Model), &list, &list.Items)
@@ -63,7 +64,7 @@ func (s Set) hpasOf(ctx context.Context, from client.Reader, subject Subject) ([
 	}), nil
 }
 
-// DisplacedBy returns the ModelAutoscalers that do nothing because of a.
+// DisplacedBy returns the ModelAutoscalers that are inactive because a is older and scales an overlapping target.
 func (s Set) DisplacedBy(a *gangwayv1alpha1.ModelAutoscaler) (displaced []metav1.Object) {
 	for i := range s.Items {
 		if s.displaces(a, &s.Items[i]) {

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// FindGrowing names an autoscaler that can give a model, or one of its roles, more than one replica. It returns "" if there
-// is none. pending is as for Read.
+// FindGrowing returns the kind and name of an autoscaler that can scale a model, or one of its roles, above one
+// replica. It returns "" if there is none. pending lists further autoscalers that are not yet stored in the cluster.
 func FindGrowing(ctx context.Context, from client.Reader, model modelinfo.ID, pending ...gangwayv1alpha1.ModelAutoscaler) (string, error) {
 	all, err := readWithAdapters(ctx, from, model.Namespace, pending...)
 	if err != nil {

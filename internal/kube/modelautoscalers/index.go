@@ -111,7 +111,8 @@ func ReadForModel(ctx context.Context, from client.Reader, model modelinfo.ID) (
 	return s, nil
 }
 
-// ReadForAutoscaler is ReadForModel for the model that an autoscaler scales, so the Set includes all of its possible rivals.
+// ReadForAutoscaler calls ReadForModel for the model that an autoscaler scales, so the Set includes every
+// ModelAutoscaler that could compete with it.
 func ReadForAutoscaler(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler) (Set, error) {
 	ref := a.Spec.ScaleTargetRef
 	model := modelinfo.NewID(ref.Kind, a.Namespace, ref.Name)

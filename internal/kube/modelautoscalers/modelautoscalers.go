@@ -1,4 +1,5 @@
-// Package modelautoscalers finds ModelAutoscalers, and what they scale.
+// Package modelautoscalers finds ModelAutoscalers and the models or roles that they scale, and detects autoscalers that
+// compete for the same target.
 package modelautoscalers
 
 import (
@@ -17,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// FieldManager is the name under which the autoscaler writes replicas. config/webhook contains it, too.
+// FieldManager is the field manager name under which the autoscaler writes replicas. The manifests in config/webhook
+// contain the same name.
 const FieldManager = "gangway-autoscaler"
 
 // Subject is what an autoscaler scales: a model, or one of its roles.
@@ -26,19 +28,20 @@ type Subject struct {
 	Role  string
 }
 
-// Overlaps reports whether two autoscalers would answer the same load. More ServingGroups are also more replicas of each role.
+// Overlaps reports whether autoscalers of the two subjects would react to the same load. A model overlaps with each of
+// its roles, because adding ServingGroups also adds replicas of every role.
 func (s Subject) Overlaps(other Subject) bool {
 	return s.Model == other.Model && (s.Role == other.Role || s.Role == "" || other.Role == "")
 }
 
-// Set has ModelAutoscalers, and the RoleScalingAdapters that they can refer to.
+// Set holds ModelAutoscalers, and the RoleScalingAdapters that they can refer to.
 type Set struct {
 	Items    []gangwayv1alpha1.ModelAutoscaler
 	adapters []gangwayv1alpha1.RoleScalingAdapter
 }
 
-// Read returns the ModelAutoscalers of a namespace, or of all namespaces for "". A cluster without their CRD has none. The Set
-// also gets the pending autoscalers, which are not stored yet.
+// Read returns the ModelAutoscalers in a namespace, or in all namespaces if namespace is empty. A missing CRD is not an
+// error. The Set also includes the pending autoscalers, which are not yet stored in the cluster.
 func Read(ctx context.Context, from client.Reader, namespace string, pending ...gangwayv1alpha1.ModelAutoscaler) (Set, error) {
 	var all gangwayv1alpha1.ModelAutoscalerList
 	if err := from.List(ctx, &all, client.InNamespace(namespace)); err != nil && !IsAbsent(err) {
@@ -93,8 +96,9 @@ func (s Set) SubjectOf(a *gangwayv1alpha1.ModelAutoscaler) Subject {
 	return s.Resolve(a.Namespace, a.Spec.ScaleTargetRef.Kind, a.Spec.ScaleTargetRef.Name)
 }
 
-// Keep returns the replicas that an object of the Set's namespace must keep in an update, and a warning. It returns 0 if the
-// update may go ahead: no autoscaler sets the number, or the update does not change it.
+// Keep checks whether an update would overwrite a replica count that an autoscaler manages. If so, it returns the count
+// to keep and a warning. It returns 0 if the update may proceed: no autoscaler sets the count, the count is unchanged,
+// or it was 0. The object must be in the Set's namespace.
 func (s Set) Keep(updated, old *unstructured.Unstructured) (replicas int64, warning string) {
 	kept, _, _ := unstructured.NestedInt64(old.Object, "spec", "replicas")
 	sent, _, _ := unstructured.NestedInt64(updated.Object, "spec", "replicas")
@@ -112,7 +116,8 @@ func (s Set) Keep(updated, old *unstructured.Unstructured) (replicas int64, warn
 	return 0, ""
 }
 
-// isActive reports whether an autoscaler sets replicas. An autoscaler without conditions is new or a manifest, and is assumed to work.
+// isActive reports whether an autoscaler sets replicas. An autoscaler without conditions is new or comes from a
+// manifest, and is assumed to be active.
 func isActive(a *gangwayv1alpha1.ModelAutoscaler) bool {
 	return a.Status.DesiredReplicas > 0 || len(a.Status.Conditions) == 0
 }

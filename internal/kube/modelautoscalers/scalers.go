@@ -16,9 +16,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 )
 
-// ReadScalers returns the objects that decide the replicas of a model in place of its spec: by role, and under "" for the
-// whole model. An autoscaler overrules an adapter, and an HPA overrules a ModelAutoscaler. With an error, the result has
-// what could be read.
+// ReadScalers returns the objects that override the replicas in a model's spec, keyed by role, or by "" for the whole
+// model. An autoscaler takes precedence over an adapter, and an HPA over a ModelAutoscaler. On error, the result still
+// contains what could be read.
 func ReadScalers(ctx context.Context, from client.Reader, model modelinfo.ID) (map[string]capacity.Scaler, error) {
 	all, err := readWithAdapters(ctx, from, model.Namespace)
 	scalers := map[string]capacity.Scaler{}
@@ -27,7 +27,7 @@ func ReadScalers(ctx context.Context, from client.Reader, model modelinfo.ID) (m
 			scalers[subject.Role] = s
 		}
 	}
-	// The oldest adapter of a role has the say, so it comes last.
+	// The oldest adapter of a role takes precedence, so it is applied last.
 	newestFirst := func(a, b gangwayv1alpha1.RoleScalingAdapter) int {
 		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(b.Name, a.Name))
 	}
@@ -56,7 +56,8 @@ func between(object string, least *int32, most int32) capacity.Scaler {
 	return capacity.Scaler{Object: object, Bounds: []capacity.Bound{{Field: "minReplicas", Value: ptr.Deref(least, 1)}, {Field: "maxReplicas", Value: most}}}
 }
 
-// scalerOf lists the minReplicas of all windows, open or not, because the API server refuses a maxReplicas below any of them.
+// scalerOf returns the replica bounds of a ModelAutoscaler. It includes the minReplicas of every schedule, active or
+// not, because the API server rejects a maxReplicas below any of them.
 func scalerOf(a *gangwayv1alpha1.ModelAutoscaler) capacity.Scaler {
 	s := between("modelautoscaler/"+a.Name, a.Spec.MinReplicas, a.Spec.MaxReplicas)
 	for i, w := range ptr.Deref(a.Spec.Schedules, nil) {
@@ -65,7 +66,8 @@ func scalerOf(a *gangwayv1alpha1.ModelAutoscaler) capacity.Scaler {
 	return s
 }
 
-// scalerOfHPA names the ScaledObject for an HPA of KEDA, which would undo an edit of the HPA.
+// scalerOfHPA returns the replica bounds of an HPA. If KEDA manages the HPA, the result names the ScaledObject instead,
+// because KEDA would undo an edit of the HPA.
 func scalerOfHPA(hpa *autoscalingv2.HorizontalPodAutoscaler) capacity.Scaler {
 	s := between("hpa/"+hpa.Name, hpa.Spec.MinReplicas, hpa.Spec.MaxReplicas)
 	if owner := metav1.GetControllerOfNoCopy(hpa); owner != nil && owner.Kind == "ScaledObject" {

@@ -1,4 +1,4 @@
-// Package namecheck checks the names that users have written, before they are looked up.
+// Package namecheck validates user-supplied object names before they are looked up in the cluster.
 package namecheck
 
 import (
@@ -6,8 +6,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// CanExist reports whether an object, such as a Gateway or a model, can have a key. A client refuses to ask for a name such as
-// "ai/llm", with an error that looks like a failure of the cluster.
+// CanExist reports whether key is a valid name for an object such as a Gateway or a model. A Kubernetes client rejects
+// a name such as "ai/llm" with an error that looks like a cluster failure.
 func CanExist(key types.NamespacedName) bool {
 	return len(validation.IsDNS1123Subdomain(key.Name)) == 0 && (key.Namespace == "" || len(validation.IsDNS1123Label(key.Namespace)) == 0)
 }

@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// Catalog lists the cluster's DRA devices and their classes. A cluster without DRA costs at most one empty list, and has an empty Catalog.
+// Catalog lists the cluster's DRA devices and their classes. In a cluster without DRA, it makes at most one List
+// request and returns an empty Catalog.
 func Catalog(ctx context.Context, c client.Reader) (*dra.Catalog, error) {
 	catalog, err := readCatalog(ctx, c, false)
 	if isNotServed(err) {
@@ -47,7 +48,8 @@ func (r claimsOfNamespace) List(ctx context.Context, list client.ObjectList, opt
 	return r.Reader.List(ctx, list, opts...)
 }
 
-// ClaimSpecs lists only the claims and their templates, which is enough for DRA.Requests. It leaves out what cannot be read.
+// ClaimSpecs lists only the ResourceClaims and their templates, which is enough for DRA.Requests. It omits objects that
+// cannot be read.
 func ClaimSpecs(ctx context.Context, c client.Reader, namespace string) *capacity.DRA {
 	objects := capacity.DRAObjects{Catalog: &dra.Catalog{IsDenied: true}}
 	readClaims(ctx, c, namespace, &objects)
@@ -66,7 +68,8 @@ func readClaims(ctx context.Context, c client.Reader, namespace string, into *ca
 
 func isNotServed(err error) bool { return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) }
 
-// readCatalog lists the classes only if there are slices, or if the caller needs them anyway.
+// readCatalog builds a catalog of the cluster's DRA devices. It lists DeviceClasses only if there are ResourceSlices,
+// or if needsClasses is true.
 func readCatalog(ctx context.Context, c client.Reader, needsClasses bool) (*dra.Catalog, error) {
 	var all resourcev1.ResourceSliceList
 	var classes resourcev1.DeviceClassList
@@ -80,7 +83,8 @@ func readCatalog(ctx context.Context, c client.Reader, needsClasses bool) (*dra.
 	catalog := dra.NewCatalog(all.Items, classes.Items, celselector.Compile)
 	catalog.IsDenied = err != nil
 	if len(catalog.Devices) > 0 {
-		// Older clusters do not serve this kind. A rule can only take devices away, so the estimate stays valid without it.
+		// Older clusters do not serve this kind. A taint rule can only make devices unavailable, so the estimate stays
+		// valid without the rules.
 		var rules resourcev1.DeviceTaintRuleList
 		listWidest(ctx, c, &rules, "")
 		catalog.Taint(rules.Items)
@@ -88,7 +92,8 @@ func readCatalog(ctx context.Context, c client.Reader, needsClasses bool) (*dra.
 	return catalog, nil
 }
 
-// readDRA completes objects, which already describe the Pods. It returns nil if the cluster does not serve the API.
+// readDRA reads the cluster's DRA devices and claims, and combines them with objects, which the caller has partly
+// filled in. It returns nil if the cluster does not serve the DRA API.
 func readDRA(ctx context.Context, c client.Reader, namespace string, pods []corev1.Pod, objects capacity.DRAObjects) (*capacity.DRA, error) {
 	hasClaims := slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return podstate.UsesClaims(&pod) })
 	catalog, err := readCatalog(ctx, c, hasClaims)

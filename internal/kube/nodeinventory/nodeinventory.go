@@ -1,4 +1,5 @@
-// Package nodeinventory reads the nodes, Pods, DRA devices, quotas and queues of a cluster, for the estimate of package capacity.
+// Package nodeinventory reads a cluster's nodes, Pods, DRA devices, quotas and queues, from which package capacity
+// estimates what fits.
 package nodeinventory
 
 import (
@@ -14,15 +15,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
-// Inventory is what a reader may know of the nodes and their Pods.
+// Inventory holds the cluster's nodes and Pods, as far as the reader has permission to list them.
 type Inventory struct {
-	// The Pods of the View have not finished. They include those without a node, and have only what Slim keeps.
+	// The View contains the unfinished Pods, including unscheduled Pods, with only the fields that Slim keeps.
 	capacity.View
-	// AllPods is false if Pods are those of one namespace.
+	// AllPods is true if Pods covers all namespaces.
 	AllPods bool
-	// Namespace is that one. It is empty with AllPods, and if the reader may list no Pods at all.
+	// Namespace is the only namespace whose Pods were listed. It is empty if AllPods is true, or if no Pods could be
+	// listed.
 	Namespace string
-	// Missing says which nodes and Pods the reader may not list, in the words of the API server.
+	// Missing holds the API server's error messages for the lists of nodes and Pods that were forbidden.
 	Missing []string
 }
 
@@ -37,7 +39,8 @@ func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, er
 	return ReadAt(ctx, c, namespace, time.Now())
 }
 
-// ReadAt is Read for a caller with its own clock. The time decides whether a quota still counts a terminating Pod.
+// ReadAt is like Read, but takes the current time from the caller. The time decides whether a quota still counts a
+// terminating Pod.
 func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Time) (Inventory, error) {
 	if sharer, is := c.(SharedReader); is {
 		return sharer.Inventory(ctx, namespace)
@@ -76,7 +79,8 @@ func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Tim
 	return in, nil
 }
 
-// permitted notes a refusal, and returns any other error.
+// permitted reports whether a request succeeded, given its error. It records a Forbidden error in Missing, and returns
+// any other error.
 func (in *Inventory) permitted(err error) (bool, error) {
 	if apierrors.IsForbidden(err) {
 		in.Missing = append(in.Missing, err.Error())
@@ -85,7 +89,8 @@ func (in *Inventory) permitted(err error) (bool, error) {
 	return err == nil, err
 }
 
-// pageSize bounds the memory for whole Pods, of which a large cluster has hundreds of megabytes.
+// pageSize is the number of Pods per List request. It bounds memory, because the full Pod objects of a large cluster
+// take hundreds of megabytes.
 const pageSize = 2000
 
 // UnfinishedPods selects the Pods that an Inventory contains.
@@ -117,7 +122,8 @@ func slimNodes(nodes []corev1.Node) {
 	}
 }
 
-// Slim returns a Pod without its large parts that do not bear on scheduling, such as commands and variables.
+// Slim returns a shallow copy of a Pod without the large fields that do not affect scheduling, such as commands and
+// environment variables.
 func Slim(pod *corev1.Pod) corev1.Pod {
 	slim := *pod
 	slim.ManagedFields = nil

@@ -18,8 +18,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// readRules lists the quotas and the queues, and further kinds only if a quota or a queue depends on them. It returns no
-// error, because an estimate for the nodes alone is still of use. The rules say which limits could not be read.
+// readRules lists the ResourceQuotas and Volcano queues, and other kinds only if a quota or a queue depends on them. It
+// does not return an error, because an estimate based on the nodes alone is still useful. Instead, the result records
+// which limits could not be read.
 func readRules(ctx context.Context, c client.Reader, namespace string) capacity.Rules {
 	var rules capacity.Rules
 	var quotas corev1.ResourceQuotaList
@@ -49,7 +50,8 @@ func readRules(ctx context.Context, c client.Reader, namespace string) capacity.
 	return rules
 }
 
-// listWidest lists all namespaces or, failing that, one namespace. A cluster without the kind has no such objects.
+// listWidest lists objects in all namespaces or, if that fails, in the given namespace. It returns what could not be
+// read. A kind that the cluster does not serve counts as an empty list.
 func listWidest(ctx context.Context, c client.Reader, list client.ObjectList, namespace string) capacity.Unread {
 	err := c.List(ctx, list)
 	if err == nil || meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
@@ -64,7 +66,8 @@ func listWidest(ctx context.Context, c client.Reader, list client.ObjectList, na
 	return capacity.Unread{Any: true, Except: namespace}
 }
 
-// listUnstructured decodes the objects itself, so that the reader's scheme does not need Volcano's types.
+// listUnstructured lists objects as unstructured data and converts them to T, so that the reader's scheme does not need
+// Volcano's types.
 func listUnstructured[T any](ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace string) ([]T, capacity.Unread) {
 	var list unstructured.UnstructuredList
 	list.SetGroupVersionKind(kind)
@@ -81,7 +84,7 @@ func listUnstructured[T any](ctx context.Context, c client.Reader, kind schema.G
 func queuesOfNamespaces(ctx context.Context, c client.Reader, namespace string) map[string]string {
 	var list corev1.NamespaceList
 	if err := c.List(ctx, &list); err != nil && namespace != "" {
-		// The role view lets a user get their own Namespace.
+		// The built-in "view" role lets users get their own Namespace, although they cannot list Namespaces.
 		list.Items = make([]corev1.Namespace, 1)
 		if err := c.Get(ctx, client.ObjectKey{Name: namespace}, &list.Items[0]); err != nil {
 			return nil

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
-// ReadSummary reads the cluster into a capacity.Summary. The manager uses it, because the Pods of a large cluster exceed its memory.
+// ReadSummary returns a View of the cluster, built from a capacity.Summary instead of a full list of Pods. The manager
+// uses it because the Pods of a large cluster would exceed its memory.
 func ReadSummary(ctx context.Context, c client.Reader) (capacity.View, error) {
 	var nodes corev1.NodeList
 	if err := c.List(ctx, &nodes); err != nil {
@@ -39,8 +40,9 @@ func ReadSummary(ctx context.Context, c client.Reader) (capacity.View, error) {
 	return summary.View(&nodes, rules), nil
 }
 
-// rulesReader records a temporary error, which readRules would ignore. It skips the kinds that only set defaults on new Pods,
-// because the manager may not read them and only asks about existing Pods.
+// rulesReader wraps a reader to record a temporary error, which readRules would ignore. It skips the kinds that only
+// set defaults on new Pods, because the manager has no permission to read them and is only concerned with existing
+// Pods.
 type rulesReader struct {
 	client.Reader
 	err error

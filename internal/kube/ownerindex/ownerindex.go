@@ -1,4 +1,4 @@
-// Package ownerindex finds the objects of a ModelServing in a cache.
+// Package ownerindex indexes a cache by owner, so that the objects of a ModelServing can be found quickly.
 package ownerindex
 
 import (
@@ -13,10 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// Field is the name of the index. Its value is the UID of the ModelServing that controls an object, or else OrphansOf.
+// Field is the name of the index. An object's index value is the UID of the ModelServing that controls it, or the
+// result of OrphansOf if it has no controller.
 const Field = "gangway.controllerUID"
 
-// Add indexes a kind.
+// Add registers the owner index for a kind.
 func Add(ctx context.Context, indexer client.FieldIndexer, kind client.Object) error {
 	if err := indexer.IndexField(ctx, kind, Field, ownerUID); err != nil {
 		return fmt.Errorf("index %T by owner: %w", kind, err)
@@ -24,7 +25,7 @@ func Add(ctx context.Context, indexer client.FieldIndexer, kind client.Object) e
 	return nil
 }
 
-// Owner returns the reference to the ModelServing that controls obj; nil when none does.
+// Owner returns the reference to the ModelServing that controls obj, or nil if no ModelServing does.
 func Owner(obj metav1.Object) *metav1.OwnerReference {
 	ref := metav1.GetControllerOf(obj)
 	if ref == nil || ref.Kind != workloadv1alpha1.ModelServingKind {
@@ -46,5 +47,5 @@ func ownerUID(obj client.Object) []string {
 	return nil
 }
 
-// OrphansOf returns the value of the index for objects that have the label of a ModelServing and no controller.
+// OrphansOf returns the index value for objects that carry the named ModelServing's label but have no controller.
 func OrphansOf(modelServing string) string { return "orphan/" + modelServing }

@@ -13,10 +13,11 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
-// FieldManager is the name under which the controller writes the numbers of adapters to a ModelServing.
+// FieldManager is the field manager name under which the controller writes the adapters' replica counts to a
+// ModelServing.
 const FieldManager = "gangway"
 
-// Of returns the adapters that name a ModelServing. A cluster without their CRD has none.
+// Of returns the RoleScalingAdapters that refer to a ModelServing. A missing CRD is not an error.
 func Of(ctx context.Context, from client.Reader, modelServing client.ObjectKey) ([]gangwayv1alpha1.RoleScalingAdapter, error) {
 	var list gangwayv1alpha1.RoleScalingAdapterList
 	err := from.List(ctx, &list, client.InNamespace(modelServing.Namespace))

@@ -1,4 +1,5 @@
-// Package deletioncost overrides the deletion cost of a VLLMService's Pod for one scale-down, without losing the user's own.
+// Package deletioncost overrides the deletion cost of a VLLMService's Pod for one scale-down, while preserving any cost
+// that the user has set.
 package deletioncost
 
 import (
@@ -9,29 +10,31 @@ import (
 )
 
 const (
-	// Reason marks an Update of a Pod that writes only what Copy copies.
+	// Reason is the reason of a planned Pod update that writes only the deletion cost annotations, using Copy.
 	Reason = "DeletionCost"
-	// annotationSaved has the user's cost while it is overridden. It is empty if the Pod had none.
+	// annotationSaved stores the user's deletion cost while it is overridden. Its value is empty if the user had not
+	// set a cost.
 	annotationSaved = "gangway.dev/saved-deletion-cost"
 )
 
-// OfUser returns the cost that a user has given to a Pod, or 0.
+// OfUser returns the deletion cost that the user has set on a Pod, even while it is overridden, or 0 if there is none.
 func OfUser(pod *corev1.Pod) int64 {
 	text, isOverridden := pod.Annotations[annotationSaved]
 	if !isOverridden {
 		text = pod.Annotations[corev1.PodDeletionCost]
 	}
-	cost, _ := strconv.ParseInt(text, 10, 32) // The API server accepts only numbers.
+	cost, _ := strconv.ParseInt(text, 10, 32) // The API server accepts only numbers in the cost annotation.
 	return cost
 }
 
-// Override replaces the cost of a Pod that has the user's.
+// Override sets a Pod's deletion cost, and saves the user's cost for Restore. The Pod's cost must not already be
+// overridden.
 func Override(pod *corev1.Pod, cost int32) {
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, annotationSaved, pod.Annotations[corev1.PodDeletionCost])
 	pod.Annotations[corev1.PodDeletionCost] = strconv.Itoa(int(cost))
 }
 
-// Restore undoes Override.
+// Restore undoes Override by putting back the user's deletion cost. It does nothing if the cost is not overridden.
 func Restore(pod *corev1.Pod) {
 	saved, isOverridden := pod.Annotations[annotationSaved]
 	if !isOverridden {
@@ -44,7 +47,8 @@ func Restore(pod *corev1.Pod) {
 	}
 }
 
-// Copy gives a Pod the present and the saved cost of another one.
+// Copy copies the current and the saved deletion cost from one Pod to another, and removes either annotation if the
+// source lacks it.
 func Copy(to *corev1.Pod, from metav1.Object) {
 	for _, key := range []string{corev1.PodDeletionCost, annotationSaved} {
 		delete(to.Annotations, key)

@@ -6,13 +6,14 @@ import (
 )
 
 var (
-	// ofNode matches errors of GPUs, drivers and disks. They take precedence, because such an error can name a file from a bucket.
+	// ofNode matches errors from a node's GPUs, drivers and disks. It takes precedence over ofOtherCause, because such
+	// an error can mention a file from a bucket.
 	ofNode = regexp.MustCompile(`(?i)CUDA (error|driver|out of memory|init)|\b(nccl|nvml|cublas|cudnn|HIP error|Xid|ECC)|NVIDIA driver|` +
 		`No space left|Input/output error|Read-only file system|Stale file handle|UnexpectedAdmissionError`)
 
 	// ofOtherCause matches the errors that an engine would get on any node.
 	ofOtherCause = regexp.MustCompile(`(?i)` + strings.Join([]string{
-		// A model hub or a bucket is unavailable, or refuses the request.
+		// A model hub or a bucket is unavailable, or rejects the request.
 		`hugging ?face|\bhf\.co\b|HfHub|modelscope|\b(s3|gs|az|oss)://|\bS3\b|bucket|botocore|amazonaws\.com|runai_|model_streamer`,
 		`google\.(api_core|auth|cloud)|googleapis\.com|azure\.core|blob\.core\.windows\.net|NoSuchKey|AccessDenied`,
 		`\b[45]\d\d (Client|Server) Error|HTTP (Error |status )?[45]\d\d\b|Service ?Unavailable|Too Many Requests|Bad Gateway|Gateway Time-?out`,
@@ -29,7 +30,8 @@ var (
 // IsUnrelatedToNode reports whether an error was clearly not caused by the node on which it occurred. It is false for an
 // unknown error.
 func IsUnrelatedToNode(text string) bool {
-	// The Hub's client reports a missing directory as an invalid repository, and that directory can be on the node.
+	// The Hugging Face client reports a missing directory as an invalid repository, and that directory can be on the
+	// node.
 	lacksDirectory := strings.Contains(text, "no such directory")
 	return ofOtherCause.MatchString(text) && !ofNode.MatchString(text) && !lacksDirectory
 }

@@ -1,7 +1,8 @@
-// Package exitlog finds the line that says why a container has exited, in its termination message or in its log.
+// Package exitlog finds the line in a container's termination message or log that explains why the container exited.
 //
-// The last line is rarely the one: tracebacks end with links and hints, and an engine with several processes reports
-// the effects of an error after the error. So the last line that looks like an error and is no such effect is taken.
+// That is rarely the last line: tracebacks end with links and hints, and an engine with several processes logs
+// follow-on errors after the original error. The package therefore picks the last line that looks like an error and is
+// not a known follow-on error.
 package exitlog
 
 import (
@@ -15,18 +16,19 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// maxLine is the limit in bytes. An Event has room for it and for the names around it.
+// maxLine is the maximum length of a reported line in bytes. It leaves enough space in an Event for the names around
+// the line.
 const maxLine = 512
 
-// oomKilled is the reason of a container that has exceeded its memory limit.
+// oomKilled is the termination reason of a container that exceeded its memory limit.
 const oomKilled = "OOMKilled"
 
-// Last returns the most recent termination of a container; nil for none.
+// Last returns a container's most recent termination, or nil if it has never terminated.
 func Last(c *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
 	return cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
 }
 
-// Describe returns the exit code, the reason and the error of a container, as one line of printable text.
+// Describe returns a terminated container's exit code, reason and error message as one line of printable text.
 func Describe(t *corev1.ContainerStateTerminated) string {
 	text := fmt.Sprintf("exit code %d", t.ExitCode)
 	for _, part := range []string{t.Reason, lineOf(t)} {
@@ -39,32 +41,34 @@ func Describe(t *corev1.ContainerStateTerminated) string {
 
 func lineOf(t *corev1.ContainerStateTerminated) string {
 	found := scan(t.Message)
-	// The runtime ends its own messages without a line break.
+	// The container runtime's own messages have no line break, unlike a log.
 	isLog := strings.Contains(t.Message, "\n")
-	const lastOwnExitCode = 128 // Higher ones stand for signals.
+	const lastOwnExitCode = 128 // Higher exit codes mean that a signal ended the process.
 	switch {
 	case isLog && t.Reason == oomKilled:
-		return "" // An error in the log is an older one.
+		return "" // Any error in the log is older, and did not cause the exit.
 	case isLog && t.ExitCode > lastOwnExitCode:
 		return cmp.Or(found.cause, found.effect)
 	}
 	return cmp.Or(found.cause, found.effect, found.last)
 }
 
-// LacksCause reports whether the log of a container could say more than its status.
+// LacksCause reports whether a container's termination status does not explain its exit, so that its log could reveal
+// more.
 func LacksCause(t *corev1.ContainerStateTerminated) bool {
 	return t.Reason != oomKilled && Cause(t.Message) == ""
 }
 
-// Cause returns the last error in a log that is not the effect of another one; "" for none.
+// Cause returns the last error in a log that is not a consequence of another error, or "" if there is none.
 func Cause(log string) string { return scan(log).cause }
 
 var (
 	// escape matches the sequences with which terminals set colors and move the cursor.
 	escape = regexp.MustCompile(`\x1b\[[0-9;?]*[a-zA-Z]`)
-	// header matches what loggers put before a line, which differs at each restart. Its groups are levels.
+	// header matches the prefixes that loggers add to a line, which differ after each restart. Its capture groups are
+	// log levels.
 	header = regexp.MustCompile(`^(?:` + strings.Join([]string{
-		`\([^()]*pid=\d+[^()]*\) ?`,                     // a process of vLLM or Ray
+		`\([^()]*pid=\d+[^()]*\) ?`,                     // a vLLM or Ray process
 		`\[rank\d+\]: ?`,                                // PyTorch
 		`([A-Z]{4,8}) \d\d-\d\d [\d:.]+ (?:\[\S+\] ?)?`, // vLLM
 		`([A-Z]{4,8}): +`,                               // Uvicorn
@@ -77,14 +81,16 @@ var (
 	exception = regexp.MustCompile(`^[\w.]*(Error|Exception)(: |$)|^(\w+\.)+[A-Z]\w+: `)
 	// failure matches the errors of argparse, llama.cpp, C++, Go and shell scripts.
 	failure = regexp.MustCompile(`(?i)^([\w./() -]+: +)?(error\b|fatal\b|panic: |failed to |unable to |couldn't |invalid )|^ *what\(\): |\bGGML_ASSERT\(|\bdied unexpectedly\b`)
-	// validatorError and fieldError match what pydantic lists below a ValidationError, before its link.
+	// validatorError and fieldError match the details that pydantic prints below a ValidationError, before its
+	// documentation link.
 	validatorError = regexp.MustCompile(`^ +(?:Value error|Assertion failed), (.+?)(?: \[type=\w+, input_value=.*)?$`)
 	fieldError     = regexp.MustCompile(`^  (\S.*) \[type=\w+, (input_value=.*), input_type=\w+\]$`)
 	fieldName      = regexp.MustCompile(`^[\w.\[\]]+$`)
 
-	// refusedRequest matches the access log of a request with a client error. An error right before it has ended only that.
+	// rejectedRequest matches the access log line of a request with a 4xx status. An error right before that line
+	// failed only the request, not the container.
 	refusedRequest = regexp.MustCompile(` HTTP/[\d.]+" 4\d\d`)
-	// effect matches errors that only say that something else has failed.
+	// effect matches follow-on errors, which only say that something else has failed.
 	effect = regexp.MustCompile(strings.Join([]string{
 		`[Ss]ee (the )?(root cause|stack trace|error messages)`, `EngineDeadError`, `CancelledError`, `Application startup failed`, // vLLM
 		`Received sigquit`, `scheduler (is dead|died)`, `^EOFError$`, `ChildFailedError`, // SGLang and torchrun
@@ -92,13 +98,14 @@ var (
 	}, "|"))
 )
 
-// findings are the last cause in a log, its first effect, which is the nearest to a cause, and its last line.
+// findings is the result of scanning a log: the last root cause, the first follow-on error (which is the closest to the
+// cause), and the last line.
 type findings struct{ cause, effect, last string }
 
 func scan(log string) findings {
 	var f findings
 	previous, inDestructor := "", false
-	// Progress bars overwrite their line.
+	// Split at carriage returns too, because progress bars use them to overwrite their line.
 	for raw := range strings.FieldsFuncSeq(log, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		line, level := clean(raw)
 		switch text := errorIn(line, previous); {
@@ -108,7 +115,7 @@ func scan(log string) findings {
 			f.cause = ""
 		case harmlessLevel.MatchString(level):
 		case strings.HasPrefix(line, "Exception ignored"):
-			inDestructor = true // Python cleans up after the error, and reports what fails then.
+			inDestructor = true // Python cleans up after the real error, and reports anything that fails during the cleanup.
 		case inDestructor:
 			inDestructor = !exception.MatchString(line)
 		case effect.MatchString(line) && !strings.HasPrefix(line, " "): // An indented line is source code.
@@ -121,7 +128,8 @@ func scan(log string) findings {
 	return findings{cause: shorten(explain(f.cause)), effect: shorten(f.effect), last: shorten(previous)}
 }
 
-// explanations are for errors that mislead: the engines take a folder that they cannot use for a name on the hub.
+// explanations clarify misleading errors. If an engine cannot use a directory, it treats the path as a repository name
+// on the Hugging Face Hub.
 var explanations = []struct {
 	error   *regexp.Regexp
 	meaning string
@@ -140,7 +148,7 @@ func explain(cause string) string {
 	return cause
 }
 
-// errorIn returns the error that a line reports; "" for none.
+// errorIn returns the error that a log line reports, or "" if there is none.
 func errorIn(line, previous string) string {
 	if m := validatorError.FindStringSubmatch(line); m != nil {
 		return m[1]
@@ -159,7 +167,7 @@ func Plain(raw string) string {
 	return words.Printable(escape.ReplaceAllString(raw, ""))
 }
 
-// clean returns a Plain line without its headers, and the level in its header.
+// clean returns a log line as plain text without its logger prefixes, and the log level found in those prefixes.
 func clean(raw string) (line, level string) {
 	line = Plain(raw)
 	for m := header.FindStringSubmatch(line); m != nil; m = header.FindStringSubmatch(line) {

@@ -1,12 +1,13 @@
-// Package ganginjection is the contract between the controller, which sends a Pod without its scheduler and its
+// Package ganginjection defines the contract between the controller, which submits a Pod without its scheduler and
 // gang, and the Pod webhook, which injects them.
 //
-// The scheduler of a stored Pod cannot be changed, so a Pod that has missed the webhook would have to be found and
-// replaced. Instead, its scheduling gate has a name that is invalid on purpose. The API server validates a Pod after
-// the mutating webhooks: it stores the Pod only if the webhook has removed the gate, and otherwise rejects the request.
+// The scheduler of a stored Pod cannot be changed, so a Pod that missed the webhook would have to be found and
+// replaced. To prevent that, the Pod carries a scheduling gate whose name is deliberately invalid. The API server
+// validates a Pod after the mutating webhooks, so it stores the Pod only if the webhook has removed the gate, and
+// otherwise rejects the request.
 //
-// The name of the gate is also the key of an annotation, which is just as invalid. Webhooks of other projects that
-// were built with old API types drop scheduling gates.
+// The gate's name is also used as an annotation key, where it is equally invalid. This is needed because other
+// projects' webhooks drop scheduling gates if they were built with old API types.
 package ganginjection
 
 import (
@@ -26,20 +27,22 @@ import (
 const (
 	// Webhook is the name of the Pod webhook in config/webhook.
 	Webhook = "pod.gangway.dev"
-	// GatePrefix is followed by the scheduler of the Pod's revision in the name of the gate. So all replicas of the
-	// webhook give the same answer, whichever revisions their caches have.
+	// GatePrefix starts the gate's name, and is followed by the scheduler of the Pod's revision. All webhook replicas
+	// therefore inject the same scheduler, whichever revisions are in their caches.
 	GatePrefix = Prefix + "="
-	// JoinAnnotation has the name of the PodGroup of Kubernetes that the Pod joins, which only the planner knows. An older
-	// webhook leaves it, so that the Pod is rejected rather than stored without its gang.
+	// JoinAnnotation holds the name of the Kubernetes PodGroup that the Pod joins, which only the planner knows. An
+	// older webhook leaves this invalid annotation in place, so the Pod is rejected rather than stored without its
+	// gang.
 	JoinAnnotation = Prefix + "-group="
-	// QueueGroupAnnotation has the name of the Pod's group in Kueue, and works in the same way. The rest of Kueue's metadata is on
-	// the Pod from the start, so that the Pod gets Kueue's gate even if Kueue's webhook runs first.
+	// QueueGroupAnnotation holds the name of the Pod's group in Kueue, and works like JoinAnnotation. The controller
+	// sets Kueue's other metadata directly, so that the Pod gets Kueue's gate even if Kueue's webhook runs first.
 	QueueGroupAnnotation = Prefix + "-queue-group="
-	// Prefix starts all of these invalid names.
+	// Prefix is the common start of the deliberately invalid gate and annotation names.
 	Prefix = "gangway.dev/inject"
 )
 
-// Annotations returns the gang annotations of a Pod with that scheduler, as the planner computes them.
+// Annotations returns the gang annotations that the planner would give a Pod with the given scheduler. It returns nil
+// unless the scheduler is Volcano.
 func Annotations(pod *corev1.Pod, scheduler string) map[string]string {
 	if scheduler != volcano.API.SchedulerName() {
 		return nil
@@ -50,8 +53,9 @@ func Annotations(pod *corev1.Pod, scheduler string) map[string]string {
 	return member.Annotations
 }
 
-// Gate returns a copy of a complete Pod with the gate instead of its scheduler and its gang. It returns nil
-// if the webhook would not restore the Pod, which happens if the ModelServing leaves the scheduler to the template.
+// Gate returns a copy of a complete Pod in which the injection gate replaces the scheduler and the gang. It returns nil
+// if the webhook could not reconstruct the original Pod, which happens if the ModelServing leaves the choice of
+// scheduler to the Pod template.
 func Gate(complete *corev1.Pod) *corev1.Pod {
 	scheduler := complete.Spec.SchedulerName
 	if scheduler == "" {
@@ -78,7 +82,7 @@ func Gate(complete *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-// Scheduler returns the scheduler that a gated Pod waits for, and "" for other Pods.
+// Scheduler returns the scheduler name encoded in a Pod's injection gate or annotation, or "" if the Pod has neither.
 func Scheduler(pod *corev1.Pod) string {
 	candidates := slices.Sorted(maps.Keys(pod.Annotations))
 	for _, gate := range pod.Spec.SchedulingGates {

@@ -1,4 +1,5 @@
-// Package nodestate reads from a Node whether its Pods are about to lose it, and can keep new Pods off specific nodes.
+// Package nodestate detects whether a node is about to be terminated or has become unreachable, and can keep new Pods
+// off specific nodes.
 package nodestate
 
 import (
@@ -8,17 +9,19 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// shutdownMessage is the only sign of a graceful shutdown on a Node. The kubelet lists it among its other errors.
+// shutdownMessage is the only sign of a graceful shutdown on a Node object. The kubelet lists it among other errors in
+// the Ready condition's message.
 const shutdownMessage = "node is shutting down"
 
-// IsShuttingDown reports whether the kubelet is ending its Pods because the machine shuts down. The Pods stay Ready meanwhile,
-// and get no deletionTimestamp.
+// IsShuttingDown reports whether the kubelet is terminating its Pods because the machine is shutting down. Meanwhile
+// the Pods stay Ready and do not get a deletionTimestamp.
 func IsShuttingDown(node *corev1.Node) bool {
 	ready := ReadyCondition(node)
 	return ready != nil && ready.Status == corev1.ConditionFalse && strings.Contains(ready.Message, shutdownMessage)
 }
 
-// UnreachableSince returns when the node controller tainted a node as unreachable.
+// UnreachableSince returns when the node controller tainted a node as unreachable. It returns false if the node is
+// Ready or lacks the taint.
 func UnreachableSince(node *corev1.Node) (time.Time, bool) {
 	ready := ReadyCondition(node)
 	if ready == nil || ready.Status == corev1.ConditionTrue {
@@ -36,7 +39,7 @@ func UnreachableSince(node *corev1.Node) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// ReadyCondition returns nil for a node that has none.
+// ReadyCondition returns a node's Ready condition, or nil if it has none.
 func ReadyCondition(node *corev1.Node) *corev1.NodeCondition {
 	for i := range node.Status.Conditions {
 		if node.Status.Conditions[i].Type == corev1.NodeReady {

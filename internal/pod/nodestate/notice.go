@@ -8,7 +8,7 @@ import (
 	corehelper "k8s.io/component-helpers/scheduling/corev1"
 )
 
-// notices are the keys of the taints that announce the end of a node.
+// notices are the keys of the taints that announce a node's termination.
 var notices = []string{
 	"karpenter.sh/disrupted",
 	"karpenter.sh/disruption", // Before Karpenter 1.0.
@@ -22,7 +22,8 @@ var notices = []string{
 	"node.cloudprovider.kubernetes.io/shutdown",
 }
 
-// Notice returns the taint by which a cloud or a node autoscaler announces the end of a node, or nil.
+// Notice returns the taint with which a cloud provider or a node autoscaler announces the node's termination, or nil if
+// there is none.
 func Notice(node *corev1.Node) *corev1.Taint {
 	for i := range node.Spec.Taints {
 		if slices.Contains(notices, node.Spec.Taints[i].Key) {
@@ -41,12 +42,14 @@ func IsUnreachable(node *corev1.Node) bool {
 	return isUnreachable
 }
 
-// IsDisrupted reports whether a node has a notice, shuts down or is unreachable. A plain cordon does not count.
+// IsDisrupted reports whether a node has a termination notice, is shutting down or is unreachable. A plain cordon does
+// not count.
 func IsDisrupted(node *corev1.Node) bool {
 	return Notice(node) != nil || IsShuttingDown(node) || IsUnreachable(node)
 }
 
-// AreMostUnreachable reports whether so many nodes of a cluster are unreachable that the fault may be the network's.
+// AreMostUnreachable reports whether more than half of the nodes, and at least three, are unreachable. That suggests a
+// network failure rather than node failures.
 func AreMostUnreachable(all map[string]*corev1.Node) bool {
 	unreachable := 0
 	for _, node := range all {
@@ -57,7 +60,7 @@ func AreMostUnreachable(all map[string]*corev1.Node) bool {
 	return unreachable >= 3 && 2*unreachable > len(all)
 }
 
-// IsTolerated reports whether any of some tolerations matches a taint.
+// IsTolerated reports whether any of the tolerations matches the taint.
 func IsTolerated(taint *corev1.Taint, tolerations ...corev1.Toleration) bool {
 	return corehelper.TolerationsTolerateTaint(logr.Discard(), tolerations, taint, true)
 }

@@ -16,8 +16,8 @@ const ReasonDevicesNotPrepared = "FailedPrepareDynamicResources"
 // Events, because that would add load to every cluster's API server to detect a rare failure.
 const DeviceCheckInterval = 15 * time.Second
 
-// conditionDeviceFailure carries a DeviceFailure to the planners, whose snapshots contain no Events. It is never stored, because
-// Gangway does not write the status of Pods.
+// conditionDeviceFailure is a synthetic Pod condition that carries a DeviceFailure to the planners, whose snapshots do
+// not contain Events. It is never stored, because Gangway does not write the status of Pods.
 const conditionDeviceFailure corev1.PodConditionType = "gangway.dev/DeviceFailure"
 
 // DeviceFailure describes the kubelet's failed attempts to prepare the DRA devices of a Pod.
@@ -67,7 +67,7 @@ func WithDeviceFailure(pod *corev1.Pod, events []*corev1.Event) *corev1.Pod {
 	return &marked
 }
 
-// DeviceFailureOf returns the failure that WithDeviceFailure has found, or nil.
+// DeviceFailureOf returns the failure that WithDeviceFailure attached to a Pod, or nil.
 func DeviceFailureOf(pod *corev1.Pod) *DeviceFailure {
 	for i := range pod.Status.Conditions {
 		if c := &pod.Status.Conditions[i]; c.Type == conditionDeviceFailure {

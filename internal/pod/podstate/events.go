@@ -38,7 +38,7 @@ const reasonBackOff = "BackOff"
 // as SandboxChanged, accompany each failed attempt.
 var progressReasons = []string{"Pulling", "Pulled", "Created", "Started"}
 
-// Warning is a warning that may explain why a Pod on a node does not start.
+// Warning is a warning Event that may explain why a scheduled Pod does not start.
 type Warning struct {
 	*corev1.Event
 	// IsOutdated is true if the kubelet has made progress since, for example by pulling an image. The kubelet reports a failure to
@@ -46,7 +46,8 @@ type Warning struct {
 	IsOutdated bool
 }
 
-// Warnings returns the warnings about a Pod since one of its containers last started or exited, beginning with the latest.
+// Warnings returns a scheduled Pod's warning Events since one of its containers last started or exited, newest first.
+// It omits FailedScheduling and BackOff Events.
 func Warnings(pod *corev1.Pod, events []*corev1.Event) (warnings []Warning) {
 	var progress time.Time
 	lastRun := lastContainerRun(pod)

@@ -1,4 +1,5 @@
-// Package podstate reads from a Pod what several programs must agree on, such as whether the Pod is Ready.
+// Package podstate derives facts about a Pod that several Gangway programs must agree on, such as whether the Pod is
+// Ready.
 package podstate
 
 import (
@@ -19,10 +20,12 @@ func IsOfDeployment(pod metav1.Object, deployment string) bool {
 	return controller != nil && controller.Kind == "ReplicaSet" && controller.Name == deployment+"-"+pod.GetLabels()[appsv1.DefaultDeploymentUniqueLabelKey]
 }
 
-// EnvPodIP tells the preStop hook of a VLLMService where vLLM listens. Only the Pods with that hook have the variable.
+// EnvPodIP is the environment variable that tells a VLLMService's preStop hook where vLLM listens. Only Pods with that
+// hook have the variable.
 const EnvPodIP = "GANGWAY_POD_IP"
 
-// HasDrainHook reports whether a terminating Pod of a VLLMService waits for its open requests.
+// HasDrainHook reports whether a VLLMService's Pod has the preStop hook that waits for in-flight requests when the Pod
+// terminates.
 func HasDrainHook(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == EnvPodIP })

@@ -11,14 +11,14 @@ import (
 // container that failed its liveness probe before it updates the Pod.
 const ReadinessLag = 5 * time.Second
 
-// IsReady reports whether a Pod has the condition Ready with the status True.
+// IsReady reports whether a Pod's Ready condition is True.
 func IsReady(pod *corev1.Pod) bool {
 	return condition(pod, corev1.PodReady).Status == corev1.ConditionTrue
 }
 
-// HasLostReadiness reports whether a Pod has been Ready and is not any more, although the containers that fail their probes still
-// run. The server of such a Pod may hang, unlike a server that still loads. Only the status is read, so every program comes to
-// the same answer, also after its own restart.
+// HasLostReadiness reports whether a Pod was Ready and no longer is, while the containers that fail their probes are
+// still running. Such a Pod's server may be hung, as opposed to still loading. The result depends only on the Pod, so
+// every program reaches the same conclusion, even after its own restart.
 func HasLostReadiness(pod *corev1.Pod) bool {
 	if pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning {
 		return false
@@ -36,7 +36,7 @@ func HasLostReadiness(pod *corev1.Pod) bool {
 	return !slices.ContainsFunc(pod.Status.ContainerStatuses, startsAnew)
 }
 
-// hasRunSince reports whether a container runs, and already did when its Pod was last Ready.
+// hasRunSince reports whether a container is running, and was already running when its Pod lost readiness at lostAt.
 func hasRunSince(c *corev1.ContainerStatus, lostAt time.Time) bool {
 	if c.RestartCount > 0 {
 		lostAt = lostAt.Add(-ReadinessLag)
@@ -44,7 +44,7 @@ func hasRunSince(c *corev1.ContainerStatus, lostAt time.Time) bool {
 	return c.State.Running != nil && !c.State.Running.StartedAt.After(lostAt)
 }
 
-// condition returns zero if the Pod has no condition of that type.
+// condition returns the Pod's condition of the given type, or the zero value if there is none.
 func condition(pod *corev1.Pod, t corev1.PodConditionType) corev1.PodCondition {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == t {

@@ -1,5 +1,5 @@
-// Package evictionstrategy parses spec.rolloutStrategy.evictionStrategy. The field has no schema, because
-// Gangway 0.1.0 stored any JSON in it, and one object that does not decode would stop the informer of all.
+// Package evictionstrategy parses spec.rolloutStrategy.evictionStrategy. The field has no schema because Gangway 0.1.0
+// stored arbitrary JSON in it, and a single object that fails to decode would stop the informer for all ModelServings.
 package evictionstrategy
 
 import (
@@ -15,34 +15,36 @@ import (
 	"github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Names of the fields.
+// The names of the fields of evictionStrategy.
 const (
 	FieldLevel  = "protectionLevel"
 	FieldGroups = "minAvailable"
 	FieldRoles  = "roleMinAvailable"
 )
 
-// Path is the path of the strategy in a ModelServing.
+// Path is the field path of evictionStrategy in a ModelServing, for use in validation errors.
 var Path = field.NewPath("spec", "rolloutStrategy", "evictionStrategy")
 
-// Strategy holds the valid minimums of the protection level. The zero value protects nothing.
+// Strategy is a parsed evictionStrategy: the minimum number of available ServingGroups or of each role's replicas,
+// depending on the protection level. It holds only valid minimums. The zero value protects nothing.
 type Strategy struct {
 	Groups Minimum
 	Roles  map[string]Minimum
-	// Unused is the field of the other level, if it is set.
+	// Unused is the name of a field that is set but ignored, because it belongs to the other protection level. It is
+	// empty if there is none.
 	Unused string
 }
 
-// Protects reports whether the strategy has a minimum.
+// Protects reports whether the strategy sets a positive minimum of ServingGroups, or any minimum for a role.
 func (s Strategy) Protects() bool { return s.Groups.value > 0 || len(s.Roles) > 0 }
 
-// Minimum is a number or a percentage.
+// Minimum is a minimum number of available replicas, given as a count or as a percentage.
 type Minimum struct {
 	value   int
 	percent bool
 }
 
-// Of returns the minimum for a number of replicas. Percentages are rounded up.
+// Of returns the minimum as a count, given the total number of replicas. Percentages are rounded up.
 func (m Minimum) Of(replicas int32) int {
 	if m.percent {
 		return (m.value*int(replicas) + 99) / 100
@@ -50,10 +52,10 @@ func (m Minimum) Of(replicas int32) int {
 	return m.value
 }
 
-// Kind is what is wrong with a field.
+// Kind classifies a Problem in an evictionStrategy.
 type Kind int
 
-// The values of Kind.
+// The ways in which an evictionStrategy can be invalid.
 const (
 	NotAnObject Kind = iota
 	UnknownField
@@ -67,16 +69,17 @@ const (
 type Problem struct {
 	Kind Kind
 	Path *field.Path
-	// Value is decoded JSON, or the unknown name.
+	// Value is the invalid value as decoded JSON, or the unknown field or role name.
 	Value any
 }
 
-// maxProblems limits the work for a large invalid object.
+// maxProblems is the maximum number of problems reported, which limits the work for a large invalid object.
 const maxProblems = 20
 
 type parser struct{ problems []Problem }
 
-// Parse returns the valid parts of the strategy of ms, and the problems of the others.
+// Parse returns the valid parts of a ModelServing's eviction strategy, and a Problem for each invalid part, up to a
+// limit.
 func Parse(ms *v1alpha1.ModelServing) (Strategy, []Problem) {
 	rollout := ms.Spec.RolloutStrategy
 	if rollout == nil || rollout.EvictionStrategy == nil || len(rollout.EvictionStrategy.Raw) == 0 {

@@ -1,4 +1,4 @@
-// Package plugins reads spec.plugins of a ModelServing, for admission and for the planner.
+// Package plugins validates and interprets a ModelServing's spec.plugins, for the admission webhooks and the planner.
 package plugins
 
 import (
@@ -16,7 +16,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Names of the plugins.
+// The names of the built-in plugins.
 const (
 	VLLM            = "vllm"
 	SGLang          = "sglang"
@@ -25,7 +25,7 @@ const (
 	PodTweaks       = "demo-pod-tweaks"
 )
 
-// Names returns the names of all plugins.
+// Names returns the names of all built-in plugins.
 func Names() []string { return []string{VLLM, SGLang, HeadlessService, LWSLabels, PodTweaks} }
 
 // Values of scope.target.
@@ -35,14 +35,14 @@ const (
 	targetWorker = "Worker"
 )
 
-// Tweaks is the config of PodTweaks.
+// Tweaks is the configuration of the PodTweaks plugin.
 type Tweaks struct {
 	RuntimeClassName string            `json:"runtimeClassName,omitempty"`
 	Annotations      map[string]string `json:"annotations,omitempty"`
 	Env              []corev1.EnvVar   `json:"env,omitempty"`
 }
 
-// TweaksOf decodes the config of PodTweaks.
+// TweaksOf decodes the configuration of a PodTweaks plugin.
 func TweaksOf(p workloadv1alpha1.PluginSpec) (t Tweaks, err error) {
 	if p.Config != nil && len(p.Config.Raw) > 0 {
 		err = json.Unmarshal(p.Config.Raw, &t)
@@ -50,18 +50,19 @@ func TweaksOf(p workloadv1alpha1.PluginSpec) (t Tweaks, err error) {
 	return t, err
 }
 
-// IsKnown reports whether Gangway has a plugin.
+// IsKnown reports whether p is one of Gangway's built-in plugins.
 func IsKnown(p workloadv1alpha1.PluginSpec) bool {
 	return slices.Contains(Names(), p.Name) && (p.Type == "" || p.Type == "BuiltIn")
 }
 
-// IsEngine reports whether a plugin is one of package engineplugin. These complete the templates before a revision stores
-// them, whereas the others change each Pod that is made from a revision.
+// IsEngine reports whether p is an engine plugin (vLLM or SGLang), which package engineplugin implements. Engine
+// plugins complete the templates before a revision stores them, whereas the other plugins modify each Pod that is
+// created from a revision.
 func IsEngine(p workloadv1alpha1.PluginSpec) bool {
 	return (p.Name == VLLM || p.Name == SGLang) && IsKnown(p)
 }
 
-// Engines returns the valid plugins for which IsEngine is true.
+// Engines returns the valid engine plugins (vLLM or SGLang) in the list, in canonical form.
 func Engines(all []workloadv1alpha1.PluginSpec) (engines []workloadv1alpha1.PluginSpec) {
 	for _, p := range all {
 		if IsEngine(p) && len(Validate(p, nil)) == 0 {
@@ -71,7 +72,7 @@ func Engines(all []workloadv1alpha1.PluginSpec) (engines []workloadv1alpha1.Plug
 	return engines
 }
 
-// Validate returns why a known plugin cannot be applied. The details of the errors say how to correct them.
+// Validate returns the errors that prevent a known plugin from being applied. Each error's detail says how to fix it.
 func Validate(p workloadv1alpha1.PluginSpec, path *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	switch target, at := scopeOf(p).Target, path.Child("scope", "target"); {
@@ -108,7 +109,7 @@ func Validate(p workloadv1alpha1.PluginSpec, path *field.Path) field.ErrorList {
 	return errs
 }
 
-// Effective returns the known and valid plugins that change each Pod, in canonical form.
+// Effective returns the known and valid plugins that modify each Pod, in canonical form. It excludes engine plugins.
 func Effective(all []workloadv1alpha1.PluginSpec) []workloadv1alpha1.PluginSpec {
 	var effective []workloadv1alpha1.PluginSpec
 	for _, p := range all {
@@ -119,7 +120,7 @@ func Effective(all []workloadv1alpha1.PluginSpec) []workloadv1alpha1.PluginSpec 
 	return effective
 }
 
-// canonical returns the form of a valid plugin that is hashed. It must never change.
+// canonical returns the normalized form of a valid plugin. This form is hashed, so it must never change.
 func canonical(p workloadv1alpha1.PluginSpec) workloadv1alpha1.PluginSpec {
 	out := workloadv1alpha1.PluginSpec{Name: p.Name}
 	if scope := scopeOf(p); scope.Target != "" || len(scope.Roles) > 0 {
@@ -127,7 +128,7 @@ func canonical(p workloadv1alpha1.PluginSpec) workloadv1alpha1.PluginSpec {
 		out.Scope = &scope
 	}
 	if p.Name == PodTweaks {
-		// Validate has decoded it, so neither step fails.
+		// Validate has already decoded the config, so neither step can fail.
 		t, _ := TweaksOf(p)
 		raw, _ := json.Marshal(t)
 		out.Config = &apiextensionsv1.JSON{Raw: raw}
@@ -135,7 +136,7 @@ func canonical(p workloadv1alpha1.PluginSpec) workloadv1alpha1.PluginSpec {
 	return out
 }
 
-// OfRole returns the plugins that apply to a role, without the names of other roles.
+// OfRole returns the plugins that apply to a role, with the role names removed from their scopes.
 func OfRole(all []workloadv1alpha1.PluginSpec, role string) []workloadv1alpha1.PluginSpec {
 	var own []workloadv1alpha1.PluginSpec
 	for _, p := range all {
@@ -147,7 +148,8 @@ func OfRole(all []workloadv1alpha1.PluginSpec, role string) []workloadv1alpha1.P
 	return own
 }
 
-// Applies reports whether the entry Pods of a role, or else its workers, are in the scope of a plugin.
+// Applies reports whether a plugin's scope includes a role's entry Pods (if entry is true) or its worker Pods (if entry
+// is false).
 func Applies(p workloadv1alpha1.PluginSpec, role string, entry bool) bool {
 	scope := scopeOf(p)
 	return (len(scope.Roles) == 0 || slices.Contains(scope.Roles, role)) && (scope.Target == "" || entry == (scope.Target == targetEntry))

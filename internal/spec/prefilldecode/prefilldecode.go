@@ -1,4 +1,5 @@
-// Package prefilldecode reads gatewayRef.prefillDecode.
+// Package prefilldecode reads gatewayRef.prefillDecode, the settings for serving a model with separate prefill and
+// decode servers.
 package prefilldecode
 
 import (
@@ -7,11 +8,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Serving is the value of the label gangway.dev/serving on the prefill servers that get requests. The decode servers have
-// "true", so that the Service of the model selects them alone, whatever the roles are called.
+// Serving is the value of the gangway.dev/serving label on prefill servers that receive requests. Decode servers have
+// the value "true", so that the model's Service selects only decode servers, whatever the roles are called.
 const Serving = "prefill"
 
-// Of returns the settings of a ModelServing with their defaults, or zero if it has none.
+// Of returns a ModelServing's prefill/decode settings with defaults applied, or the zero value if it has none.
 func Of(ms *workloadv1alpha1.ModelServing) workloadv1alpha1.PrefillDecode {
 	if ms.Spec.GatewayRef == nil || ms.Spec.GatewayRef.PrefillDecode == nil {
 		return workloadv1alpha1.PrefillDecode{}

@@ -1,5 +1,5 @@
-// Package rolecoordination reads spec.rolloutStrategy.roleCoordination, for admission and for the planner. The schema does
-// not check the field, because stored objects may have any value in it.
+// Package rolecoordination parses and validates spec.rolloutStrategy.roleCoordination, for the admission webhooks and
+// the planner. The CRD schema does not validate the field, because stored objects may contain any value in it.
 package rolecoordination
 
 import (
@@ -15,13 +15,13 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Policy is a valid roleCoordination.
+// Policy is a parsed and validated roleCoordination.
 type Policy struct {
-	// Roles are those that take part.
+	// Roles are the names of the roles whose rollouts are coordinated.
 	Roles []string
 	// MaxSkew is a percentage from 1 to 100.
 	MaxSkew int
-	// DependsOn maps a role to those that it calls.
+	// DependsOn maps each role to the roles that it calls.
 	DependsOn map[string][]string
 }
 
@@ -34,11 +34,11 @@ type stored struct {
 	} `json:"dependencies"`
 }
 
-// Path is the path of the field.
+// Path returns the field path of roleCoordination, for use in validation errors.
 func Path() *field.Path { return field.NewPath("spec", "rolloutStrategy", "roleCoordination") }
 
-// Parse returns nil if the field is not set or has errors. The details of the errors say how to correct them. An unknown
-// role has the type NotFound.
+// Parse returns the Policy in a spec, or nil if roleCoordination is unset or invalid. Each error's detail says how to
+// fix it. An unknown role is reported as a NotFound error.
 func Parse(spec *workloadv1alpha1.ModelServingSpec) (*Policy, field.ErrorList) {
 	if spec.RolloutStrategy == nil || spec.RolloutStrategy.RoleCoordination == nil {
 		return nil, nil
@@ -114,12 +114,12 @@ func (p *Policy) readRoles(s stored, roles []workloadv1alpha1.Role) (errs field.
 	return errs
 }
 
-// Needs reports whether a role depends on another one, directly or not.
+// Needs reports whether role depends on other, directly or indirectly.
 func (p *Policy) Needs(role, other string) bool {
 	return role != other && p.chain(role, other, map[string]bool{}) != nil
 }
 
-// chain returns the roles on a way along the dependencies, with both ends; nil for none.
+// chain returns a dependency path between two roles, including both ends, or nil if there is none.
 func (p *Policy) chain(from, to string, visited map[string]bool) []string {
 	if from == to {
 		return []string{to}

@@ -1,5 +1,6 @@
-// Package scalingschedule finds the window of a ModelAutoscaler that holds at a time. The result depends only on the spec and the time,
-// so a control plane that has missed the start of a window acts when it returns.
+// Package scalingschedule determines which of a ModelAutoscaler's schedules is active at a given time. The result
+// depends only on the spec and the time, so a control plane that was down when a schedule started applies it after
+// recovering.
 package scalingschedule
 
 import (
@@ -14,11 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// horizonDays is how far ahead the next change is sought. A change of the clock can skip a weekly window once.
+// horizonDays is how many days ahead to search for the next schedule change. It covers two weeks, because a daylight
+// saving change can skip a weekly schedule once.
 const horizonDays = 15
 
-// At returns the state of the windows, which is empty for a spec without windows. It leaves out the windows that it cannot
-// read, and the error names the first of them.
+// At returns the state of a spec's schedules at the given time. The status is empty if there are no schedules.
+// Schedules that cannot be parsed are skipped, and the error names the first of them.
 func At(spec *gangwayv1alpha1.ModelAutoscalerSpec, now time.Time) (status gangwayv1alpha1.ScheduleStatus, firstErr error) {
 	var all spans
 	windows := ptr.Deref(spec.Schedules, nil)
@@ -35,10 +37,11 @@ func At(spec *gangwayv1alpha1.ModelAutoscalerSpec, now time.Time) (status gangwa
 	return all.status(now), firstErr
 }
 
-// spans are in the order of their windows in the spec.
+// spans lists the periods in which schedules are active, in the order of the schedules in the spec.
 type spans []span
 
-// holding returns the first open window with the most replicas, or nil.
+// activeAt returns the schedule with the highest minReplicas that is active at t, or nil if none is active. On a tie,
+// the first schedule wins.
 func (all spans) holding(t time.Time) (best *gangwayv1alpha1.ScheduleWindow) {
 	for _, s := range all {
 		isOpen := !t.Before(s.from) && t.Before(s.to)
@@ -49,7 +52,8 @@ func (all spans) holding(t time.Time) (best *gangwayv1alpha1.ScheduleWindow) {
 	return best
 }
 
-// nextChange returns a time in the zone of the window that begins or ends then, or zero.
+// nextChange returns when the active schedule next changes, in the time zone of the schedule that begins or ends then.
+// It returns the zero time if there is no change within horizonDays.
 func (all spans) nextChange(now time.Time) time.Time {
 	var edges []time.Time
 	for _, s := range all {

@@ -13,13 +13,13 @@ import (
 
 const day = 24 * time.Hour
 
-// span is a window on one day. It includes from, and excludes to.
+// span is one occurrence of a schedule. It includes from and excludes to.
 type span struct {
 	window   *gangwayv1alpha1.ScheduleWindow
 	from, to time.Time
 }
 
-// spansOf returns the spans of a window from yesterday until after the horizon.
+// spansOf returns the occurrences of a schedule from yesterday until just after horizonDays from now.
 func spansOf(w *gangwayv1alpha1.ScheduleWindow, now time.Time) (all spans, _ error) {
 	zone, zoneErr := loadZone(w.TimeZone)
 	from, fromErr := sinceMidnight(w.From)
@@ -48,9 +48,9 @@ func sinceMidnight(text string) (time.Duration, error) {
 	return time.Duration(60*hours+minutes) * time.Minute, nil
 }
 
-// whenClockReaches returns the first moment at which the clock of a zone shows a reading, or a later reading. The reading is
-// written as a time in UTC. So in Berlin, 02:30 is 03:00 on the day that skips 02:30, and the first 02:30 on the day that
-// repeats it. time.Date promises neither, and could put 02:30 after 03:15.
+// whenClockReaches returns the first moment at which the wall clock in a zone shows the given reading or a later one.
+// The reading is expressed as a time in UTC. In Berlin, for example, 02:30 becomes 03:00 on the day that skips 02:30,
+// and the first 02:30 on the day that repeats it. time.Date guarantees neither, and could put 02:30 after 03:15.
 func whenClockReaches(reading time.Time, zone *time.Location) time.Time {
 	offsetAt := func(t time.Time) time.Duration {
 		_, seconds := t.In(zone).Zone()
@@ -66,7 +66,7 @@ func whenClockReaches(reading time.Time, zone *time.Location) time.Time {
 	return jump
 }
 
-// zones has each *time.Location by its name, because an autoscaler needs its zones once a second.
+// zones caches each *time.Location by name, because an autoscaler needs its time zones every second.
 var zones sync.Map
 
 func loadZone(name string) (*time.Location, error) {

@@ -1,9 +1,9 @@
-// Package undosettings records the ModelServing fields that are not part of a revision, and the queue, in an annotation on the
-// ControllerRevision.
+// Package undosettings records a ModelServing's queue, and its fields that are not part of a revision, in an annotation
+// on the ControllerRevision.
 //
-// Fields such as gatewayRef.role and gangPolicy are not part of a revision, because changing them must not replace Pods. They
-// refer to the template nevertheless, so a rollback needs the values that were last used with the earlier template. The record
-// is an annotation, which does not affect hashes. Only kubectl gangway undo acts on it.
+// Fields such as gatewayRef.role and gangPolicy are not part of a revision, because changing them must not replace
+// Pods. They still refer to the template, so a rollback needs the values that were last used with the earlier template.
+// The record is an annotation, which does not affect hashes. Only kubectl gangway undo acts on it.
 package undosettings
 
 import (
@@ -30,7 +30,8 @@ type MetadataKey struct{ Field, Name string }
 // Path returns the location of the key in an unstructured object.
 func (k MetadataKey) Path() []string { return []string{"metadata", k.Field, k.Name} }
 
-// QueueKeys select a model's queue in Kueue or Volcano.
+// QueueKeys are the labels and annotations that select a model's queue and priority class in Kueue, or its queue in
+// Volcano.
 var QueueKeys = []MetadataKey{{"labels", kueuepod.LabelQueue}, {"labels", kueuepod.LabelPriorityClass}, {"annotations", podmeta.AnnotationQueue}}
 
 // Record describes the spec that a revision was last used for.
@@ -74,8 +75,9 @@ func Write(rev *appsv1.ControllerRevision, ms *workloadv1alpha1.ModelServing, wa
 	return rev
 }
 
-// withoutTemplates removes fields instead of selecting them, so that new API fields are recorded without a change here. It also
-// removes the replica counts, which autoscalers change too often.
+// withoutTemplates returns a spec without its Pod templates and plugins. It also drops the replica counts, which
+// autoscalers change too often. It removes fields instead of selecting them, so that new API fields are recorded
+// without a change here.
 func withoutTemplates(spec workloadv1alpha1.ModelServingSpec) workloadv1alpha1.ModelServingSpec {
 	roles := make([]workloadv1alpha1.Role, len(spec.Template.Roles))
 	for i, role := range spec.Template.Roles {
@@ -97,7 +99,7 @@ func queueOf(ms *workloadv1alpha1.ModelServing) map[string]string {
 	return queue
 }
 
-// encode returns "" for a record that cannot be stored.
+// encode returns the record as JSON, or "" if it is too large or cannot be encoded.
 func (r *Record) encode() string {
 	raw, err := json.Marshal(r)
 	if err != nil || len(raw) > maxBytes {

@@ -12,13 +12,15 @@ import (
 type DefaultedArg struct {
 	Field v1alpha1.EngineArg
 	Flag  string
-	// Value is that of the field, or else Default, which is equal to the default of the CRD.
+	// Value is the field's value, or Default if the field is unset. Default equals the CRD's default.
 	Value, Default string
-	// Omitted: engineArgs.omit leaves the flag to vLLM.
+	// Omitted is true if engineArgs.omit lists the field, so that the flag is not passed and vLLM's own default
+	// applies.
 	Omitted bool
 }
 
-// DefaultedArgs returns them in the order of the arguments of a Pod.
+// DefaultedArgs returns the engineArgs fields that have a default, in the order in which their flags appear in a Pod's
+// arguments.
 func DefaultedArgs(e *v1alpha1.EngineArgs) []DefaultedArg {
 	arg := func(field v1alpha1.EngineArg, flag, value, defaultValue string) DefaultedArg {
 		return DefaultedArg{field, flag, cmp.Or(value, defaultValue), defaultValue, e.Omit != nil && slices.Contains(*e.Omit, field)}

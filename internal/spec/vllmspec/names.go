@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// ServerForNames returns a server with the names of the next Pod of a VLLMService. It lacks the flags that name nothing.
+// ServerForNames returns a Server that has the model names that a VLLMService's next Pod would serve. Generated flags
+// that do not affect the names are omitted.
 func ServerForNames(s *aiinfrav1alpha1.VLLMServiceSpec) *engine.Server {
 	return engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
 		Name: engine.VLLM.Name, Image: s.Image, Command: s.Command, Env: s.Env, EnvFrom: s.EnvFrom,

@@ -11,12 +11,12 @@ import (
 // Argument is an occurrence of --shutdown-timeout in extraArgs.
 type Argument struct {
 	Index int
-	// Value has the variables replaced that env sets to a literal.
+	// Value is the flag's value. A reference to a variable is resolved if env sets that variable to a literal.
 	Value string
 }
 
-// ShutdownArgument returns the last occurrence, which is the one that vLLM uses. The Pod template depends on it, so it must not
-// learn to read more.
+// ShutdownArgument returns the last --shutdown-timeout in extraArgs, which is the one that vLLM uses. The Pod template
+// depends on the result, so this function must not be extended to recognize more forms.
 func ShutdownArgument(s *v1alpha1.VLLMServiceSpec) (arg Argument, found bool) {
 	flag, found := ExtraArgs(s).Last(IsShutdownFlag)
 	for _, env := range s.Env {
@@ -27,17 +27,18 @@ func ShutdownArgument(s *v1alpha1.VLLMServiceSpec) (arg Argument, found bool) {
 	return Argument{flag.Index, flag.Value}, found
 }
 
-// IsShutdownFlag reports whether a name stands for --shutdown-timeout. vLLM accepts any prefix that no other flag has.
+// IsShutdownFlag reports whether name is --shutdown-timeout or an abbreviation of it. vLLM accepts any unambiguous
+// prefix of a flag.
 func IsShutdownFlag(name string) bool {
 	_, isPrefix := strings.CutPrefix(engine.VLLMShutdownFlag, name)
 	return isPrefix && strings.HasPrefix(name, "--shu")
 }
 
-// Seconds parses the value.
+// Seconds parses the timeout. valid is false unless the value is a non-negative integer.
 func (a Argument) Seconds() (seconds int64, valid bool) {
 	seconds, valid = commandline.Integer(a.Value)
 	return seconds, valid && seconds >= 0
 }
 
-// HasVariable reports whether only the kubelet knows the value.
+// HasVariable reports whether the value contains a $(NAME) reference, which only the kubelet can resolve.
 func (a Argument) HasVariable() bool { return strings.Contains(a.Value, "$(") }

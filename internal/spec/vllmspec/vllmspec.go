@@ -1,4 +1,4 @@
-// Package vllmspec reads from a VLLMService what vLLM needs to start, for the planner and for admission.
+// Package vllmspec derives vLLM's startup arguments from a VLLMService, for the planner and the admission webhooks.
 package vllmspec
 
 import (
@@ -10,24 +10,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// ExtraArgs returns them as the user wrote them.
+// ExtraArgs returns spec.extraArgs as a command line, exactly as the user wrote them.
 func ExtraArgs(s *v1alpha1.VLLMServiceSpec) commandline.Command {
 	return commandline.Command{Words: s.ExtraArgs}
 }
 
-// Server returns what vLLM reads of a container.
+// Server interprets a container's command line and environment as vLLM would.
 func Server(c corev1.Container) *engine.Server {
 	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{c}}}, 0, engine.RoleContext{})
 }
 
-// GetsCachedTokens reports whether Gangway can add engine.VLLMCachedTokens: vLLM starts with it, and the user has not decided.
+// GetsCachedTokens reports whether Gangway can add the flag engine.VLLMCachedTokens. That requires a vLLM image that
+// accepts the flag, and that the user has neither set the flag nor passed a config file.
 func GetsCachedTokens(s *v1alpha1.VLLMServiceSpec) bool {
 	written := Server(corev1.Container{Command: s.Command, Args: s.ExtraArgs})
 	return engine.TakesVLLMCachedTokens(s.Image, s.Command) && !written.HasSetting(engine.VLLMCachedTokens) && !written.HasConfigFile()
 }
 
-// TakesPositionalModel reports whether the model can be the first argument. "vllm serve" has deprecated --model, but the
-// api_server module, the entrypoint of other images, ignores a first argument and serves its default model.
+// TakesPositionalModel reports whether the model can be passed as the first positional argument. "vllm serve" has
+// deprecated --model, but the api_server module, which is the entrypoint of other images, ignores a positional argument
+// and serves its default model.
 func TakesPositionalModel(s *v1alpha1.VLLMServiceSpec) bool {
 	return engine.RunsVLLMServe(s.Image, s.Command) && !ExtraArgs(s).Has(engine.VLLM.ModelFlag...) && !commandline.IsFlag(s.ModelPath)
 }

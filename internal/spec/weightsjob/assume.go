@@ -9,11 +9,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// UnknownCommit stands for the commit of a download in a forecast, which does not ask the hub.
+// UnknownCommit is a placeholder for a download's commit in a forecast, which does not contact the Hugging Face Hub.
 const UnknownCommit = "0000000000000000000000000000000000000000"
 
-// AssumeComplete returns status.weights as it will be after the download, so that a forecast can show what follows.
-// pending is the present state of that download in words, and "" if the model waits for none.
+// AssumeComplete returns status.weights as it will be after the download, so that a forecast can show what happens
+// next. pending describes the download's current state, and is "" if the model is not waiting for a download.
 func AssumeComplete(records []workloadv1alpha1.WeightsStatus, conditions []metav1.Condition) (after []workloadv1alpha1.WeightsStatus, pending string) {
 	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionWeightsReady)
 	if c == nil || len(records) == 0 || records[0].Commit != "" {

@@ -8,22 +8,25 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Only the API server knows which Pods the LimitRanges, quotas and policies of a namespace admit. So a planned Job brings
-// other forms of its Pod, and its writer creates the first that passes a dry run.
+// Only the API server knows which Pods a namespace's LimitRanges, quotas and policies admit. A planned Job therefore
+// carries alternative Pod templates, called forms, and the controller creates the first form that passes a dry run.
 
-// annotationForms has those forms on the way from the plan to the writer. No stored Job has it.
+// annotationForms carries a Job's alternative Pod templates from the planner to the controller. It is removed before
+// the Job is created.
 const annotationForms = "gangway.dev/weights-other-forms"
 
-// SetOtherForms gives a planned Job the templates to try if its own is refused, best first. They need no command.
+// SetOtherForms attaches alternative Pod templates to a planned Job, in order of preference, to be tried if its own
+// template is rejected. They need no command, because Forms copies it from the Job.
 func SetOtherForms(job *batchv1.Job, forms []corev1.PodTemplateSpec) {
-	data, _ := json.Marshal(forms) // API types always have a JSON form.
+	data, _ := json.Marshal(forms) // Marshaling API types cannot fail.
 	metav1.SetMetaDataAnnotation(&job.ObjectMeta, annotationForms, string(data))
 }
 
-// Forms returns the Jobs that a planned one stands for, best first. There is at least one.
+// Forms returns the variants of a planned Job in order of preference: the Job itself, followed by one Job for each
+// alternative Pod template.
 func Forms(planned *batchv1.Job) []*batchv1.Job {
 	var others []corev1.PodTemplateSpec
-	_ = json.Unmarshal([]byte(planned.Annotations[annotationForms]), &others) // Without the annotation, there are none.
+	_ = json.Unmarshal([]byte(planned.Annotations[annotationForms]), &others) // Without the annotation, there are no alternatives.
 	first := planned.DeepCopy()
 	delete(first.Annotations, annotationForms)
 	jobs := []*batchv1.Job{first}

@@ -6,7 +6,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
-// PerNode has the lists of an Observed. Copies of an Observed share it, so the setters replace it.
+// PerNode holds the slices of an Observed: the per-node downloads and the nodes. Copies of an Observed share it, so the
+// setters replace it instead of modifying it.
 type PerNode struct {
 	Jobs  []Observed
 	Nodes []Node
@@ -14,7 +15,7 @@ type PerNode struct {
 	DRA *capacity.DRA
 }
 
-// NodeJobs have the Job, JobPod and Log of each download to one node.
+// NodeJobs returns the state of each per-node download, with its Job, JobPod and Log set.
 func (o *Observed) NodeJobs() []Observed {
 	if o.PerNode == nil {
 		return nil
@@ -22,7 +23,7 @@ func (o *Observed) NodeJobs() []Observed {
 	return o.PerNode.Jobs
 }
 
-// Nodes lists the nodes of the cluster. It is set only while a Job that has a choice of nodes is due.
+// Nodes returns the cluster's nodes. They are set only while a Job is due for which a node has to be chosen.
 func (o *Observed) Nodes() []Node {
 	if o.PerNode == nil {
 		return nil
@@ -30,13 +31,13 @@ func (o *Observed) Nodes() []Node {
 	return o.PerNode.Nodes
 }
 
-// SetNodeJobs replaces the NodeJobs.
+// SetNodeJobs replaces the per-node downloads, without affecting copies of o.
 func (o *Observed) SetNodeJobs(jobs []Observed) {
 	o.PerNode = new(ptr.Deref(o.PerNode, PerNode{}))
 	o.PerNode.Jobs = jobs
 }
 
-// SetNodes replaces the Nodes.
+// SetNodes replaces the list of nodes, without affecting copies of o.
 func (o *Observed) SetNodes(nodes []Node) {
 	o.PerNode = new(ptr.Deref(o.PerNode, PerNode{}))
 	o.PerNode.Nodes = nodes

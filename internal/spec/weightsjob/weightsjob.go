@@ -1,6 +1,7 @@
-// Package weightsjob identifies the Job that downloads the weights of a model, for those who plan it and those who read it.
+// Package weightsjob names the Job that downloads a model's weights, and describes its observed state. It is shared by
+// the code that plans the Job and the code that reads it.
 //
-// Released types of plan have fields of this package's types, so it cannot move to download.
+// It cannot be merged into package download, because released types in package plan have fields of its types.
 package weightsjob
 
 import (
@@ -16,52 +17,56 @@ import (
 )
 
 const (
-	// Label has the name of the model, on the Job and on its Pod.
+	// Label holds the model's name on the download Job and its Pod.
 	Label = "gangway.dev/weights-of"
-	// Container is the name of the container that downloads.
+	// Container is the name of the container that downloads the weights.
 	Container = "download"
-	// ProgressInterval is how often the progress of a download is read, and so how often it can change a status.
+	// ProgressInterval is how often a download's progress is read, and therefore how often it can change a model's
+	// status.
 	ProgressInterval = 10 * time.Second
 	// StartGrace is how long a Job may be without a Pod, a node or a volume before that counts as a problem.
 	StartGrace = 30 * time.Second
 )
 
-// Name returns the name of a model's Job. All attempts have this name, so a stale cache cannot cause a second Job.
-// The UID separates the two kinds of models, and a model from an earlier one of its name.
+// Name returns the name of a model's download Job. All attempts use the same name, so a stale cache cannot cause a
+// second Job. The name includes a hash of the UID, which distinguishes models of different kinds, and a recreated model
+// from its predecessor.
 func Name(model metav1.Object) string { return NameOnNode(model, "") }
 
-// NameOnNode returns the name of the Job that fills the folder of one node, or Name for "".
+// NameOnNode returns the name of the Job that downloads the weights to one node. If node is empty, it returns the same
+// as Name.
 func NameOnNode(model metav1.Object, node string) string {
 	sum := sha256.Sum256([]byte(string(model.GetUID()) + node))
 	suffix := fmt.Sprintf("-weights-%x", sum[:3])
 	if node != "" {
-		suffix = fmt.Sprintf("-weights-%x", sum[:6]) // Thousands of nodes need different names.
+		suffix = fmt.Sprintf("-weights-%x", sum[:6]) // Use a longer hash, because thousands of nodes need distinct names.
 	}
 	name := model.GetName()
 	name = name[:min(len(name), validation.DNS1123LabelMaxLength-len(suffix))]
 	return strings.TrimRight(name, ".-") + suffix
 }
 
-// Observed is what the cluster has of a model's download. Objects that do not exist are nil.
+// Observed is the cluster state of a model's weights download. Objects that do not exist are nil.
 type Observed struct {
 	Job *batchv1.Job
 	// JobPod is the newest Pod of Job.
 	JobPod *corev1.Pod
-	// Claim is the one that spec.weights names.
+	// Claim is the PersistentVolumeClaim that spec.weights refers to.
 	Claim *corev1.PersistentVolumeClaim
-	// Log is the end of the log of JobPod while it runs, if that could be read.
+	// Log is the tail of JobPod's log while the Pod runs, if the log could be read.
 	Log string
-	// PerNode can be nil. It is a pointer because released snapshots have an Observed, which must stay comparable.
+	// PerNode holds the state of per-node downloads, and can be nil. It is a pointer because released snapshot types
+	// contain an Observed, which must stay comparable.
 	PerNode *PerNode
-	// PodLog is the end of the log of the init container in the Pod that initcontainer.FirstRunning returns.
+	// PodLog is the tail of the init container's log, from the Pod that initcontainer.FirstRunning returns.
 	PodLog string
-	// Warning is the latest Event of that type about JobPod, or else Job, while that is late to start. ClaimWarning is the
-	// one about an unbound Claim.
+	// Warning is the latest warning Event about JobPod, or else about Job, while the download is late to start.
+	// ClaimWarning is the latest warning about Claim while it is unbound.
 	Warning, ClaimWarning string
-	// QuotaIsFull is true if a quota of the namespace IsFull.
+	// QuotaIsFull is true if a ResourceQuota in the namespace has reached its limit of Jobs or Pods. See IsFull.
 	QuotaIsFull bool
-	// Forbidden is the API server's message if the reader may not see these objects.
+	// Forbidden is the API server's error message if the reader is not allowed to read these objects.
 	Forbidden string
-	// ByUser is true if the reader is kubectl gangway, whose permissions say nothing about those of the manager.
+	// ByUser is true if kubectl gangway read this state. The user's permissions say nothing about the manager's.
 	ByUser bool
 }

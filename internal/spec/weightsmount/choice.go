@@ -8,10 +8,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// annotationChoice has a Choice as ASKED/FOUND on a ControllerRevision or a Deployment, beside the commit.
+// annotationChoice records Choice.Asked and Choice.Found as ASKED/FOUND on a ControllerRevision or a Deployment, next
+// to the commit.
 const annotationChoice = "gangway.dev/weights-format"
 
-// annotationWithoutShell has Choice.WithoutShell on a ControllerRevision.
+// annotationWithoutShell records Choice.WithoutShell on a ControllerRevision.
 const annotationWithoutShell = "gangway.dev/weights-without-shell"
 
 // annotationWithoutSubPath records Choice.WithoutSubPath on a ControllerRevision.
@@ -20,30 +21,32 @@ const annotationWithoutSubPath = "gangway.dev/weights-without-subpath"
 // annotationExtendedCaches records Choice.ExtendedCaches on a ControllerRevision.
 const annotationExtendedCaches = "gangway.dev/weights-extended-caches"
 
-// annotationAdditional has Choice.Additional, beside annotationChoice.
+// annotationAdditional records Choice.Additional on a ControllerRevision or a Deployment.
 const annotationAdditional = "gangway.dev/weights-additional"
 
-// Choice has what decides the files of Pods beside the model's commit. It is zero for the Pods of Gangway 0.4.0, which always
-// took the usual copy of the weights.
+// Choice holds the settings that, together with the model's commit, determine which weight files Pods get and how. It
+// is zero for Pods created by Gangway 0.4.0, which always used the usual format of the weights.
 type Choice struct {
-	// Asked is what the engine's flags have asked for.
+	// Asked is the weights format that the engine's flags request.
 	Asked download.Format
-	// Found is what the download has reported: Mistral or Usual.
+	// Found is the format that the download reported: Mistral or Usual.
 	Found download.Format
-	// Additional has the commits of weights.additional.
+	// Additional holds the commits of the repositories in weights.additional.
 	Additional Commits
-	// WithoutShell is false in the revisions of Gangway 0.5.0, whose Pods prepare the files' use with a shell, and whose
-	// download has only a part of the engine's access to the hub. A Deployment has that in the version of its defaults.
+	// WithoutShell is false in revisions from Gangway 0.5.0, whose Pods use a shell to prepare the files, and whose
+	// download has only part of the engine's access to the Hugging Face Hub. A Deployment records this in the version
+	// of its defaults instead.
 	WithoutShell bool
-	// WithoutSubPath reports whether AvoidSubPaths is applied to the Pods. It is false in revisions from before Gangway 0.8.0, and in
-	// those without a hostPath. A Deployment records this in the version of its defaults instead.
+	// WithoutSubPath is true if AvoidSubPaths is applied to the Pods. It is false in revisions from before Gangway
+	// 0.8.0, and in revisions without a hostPath. A Deployment records this in the version of its defaults instead.
 	WithoutSubPath bool
-	// ExtendedCaches reports whether the Pods can also cache Python's bytecode and FlashInfer's kernels. It is false in revisions from
-	// before Gangway 0.8.0, and in those that store the weights in each Pod. A Deployment records this in the version of its defaults.
+	// ExtendedCaches is true if the Pods can also cache Python's bytecode and FlashInfer's kernels. It is false in
+	// revisions from before Gangway 0.8.0, and in revisions that store the weights in each Pod. A Deployment records
+	// this in the version of its defaults instead.
 	ExtendedCaches bool
 }
 
-// RecordedChoice returns the Choice of a ControllerRevision or a Deployment.
+// RecordedChoice returns the Choice stored in the annotations of a ControllerRevision or a Deployment.
 func RecordedChoice(o metav1.Object) Choice {
 	asked, found, _ := strings.Cut(o.GetAnnotations()[annotationChoice], "/")
 	return Choice{

@@ -8,11 +8,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Commits has the commits of weights.additional, as NAME@COMMIT with commas between them. It is a string because a Choice must
-// stay comparable.
+// Commits lists the commits of weights.additional as comma-separated NAME@COMMIT entries. It is a string because Choice
+// must stay comparable.
 type Commits string
 
-// CommitsOf returns the commits that a status has.
+// CommitsOf returns the commits that a model's status records for its additional repositories.
 func CommitsOf(additional []workloadv1alpha1.AdditionalWeightsStatus) Commits {
 	var entries []string
 	for _, a := range additional {
@@ -21,7 +21,8 @@ func CommitsOf(additional []workloadv1alpha1.AdditionalWeightsStatus) Commits {
 	return Commits(strings.Join(entries, ","))
 }
 
-// Of returns the commit of a repository, or "". The commit becomes a part of a path, and anyone can edit an annotation.
+// Of returns the commit of a repository, or "" if it is missing or malformed. The commit is validated because it
+// becomes part of a path, and anyone can edit the annotation that it comes from.
 func (c Commits) Of(model string) string {
 	for entry := range strings.SplitSeq(string(c), ",") {
 		if name, commit, _ := strings.Cut(entry, "@"); name == model && download.IsCommit(commit) {
@@ -31,7 +32,7 @@ func (c Commits) Of(model string) string {
 	return ""
 }
 
-// Cover reports whether each additional repository of a spec has a commit.
+// Cover reports whether c has a commit for every additional repository in the spec.
 func (c Commits) Cover(spec *workloadv1alpha1.WeightsSpec) bool {
 	return !slices.ContainsFunc(spec.Additional, func(a workloadv1alpha1.AdditionalWeights) bool { return c.Of(a.Model) == "" })
 }

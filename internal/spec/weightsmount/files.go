@@ -12,20 +12,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Files are the weights of a model at one commit, in one of three places: on a claim, in a folder of the node, or in the
-// Pod. Containers see the same folders in all three. Only the volume differs, and who downloads to it.
+// Files describes a model's weights at one commit, stored on a PersistentVolumeClaim, in a directory on the node, or in
+// the Pod. Containers see the same paths in all three cases. Only the volume differs, and which container downloads to
+// it.
 type Files struct {
 	Spec *workloadv1alpha1.WeightsSpec
-	// Namespace is that of the model.
+	// Namespace is the model's namespace.
 	Namespace string
-	// Commit can be any revision for a Job, which resolves it.
+	// Commit is the commit of the weights. For a download Job, it can be any revision, which the Job resolves.
 	Commit string
 	Format download.Format
-	// Additional can lack a repository for a Job, which then resolves the revision in Spec.
+	// Additional holds the commits of the additional repositories. For a download Job, a repository can be missing, and
+	// the Job then resolves the revision in Spec.
 	Additional Commits
 }
 
-// Request returns what a download of the files asks for.
+// Request returns the download request that fetches these files.
 func (f Files) Request() download.Request {
 	request := download.Request{Model: f.Spec.Model, Revision: f.Commit, Include: f.Spec.Include, Format: f.Format}
 	for _, a := range f.Spec.Additional {
@@ -43,20 +45,22 @@ func (f Files) Request() download.Request {
 	return request
 }
 
-// ModelPath returns the folder in which containers find the files.
+// ModelPath returns the directory in which containers find the files.
 func (f Files) ModelPath() string { return path.Join(ClaimPath, f.Request().Path()) }
 
-// NodeFolder returns all that a Pod sees of its node under hostPath. It does not resolve "..", which the API server refuses.
+// NodeFolder returns the namespace's directory under hostPath, which is the only part of the node that a Pod mounts. It
+// does not resolve "..", which the API server rejects.
 func (f Files) NodeFolder() string {
 	return strings.TrimRight(f.Spec.HostPath, "/") + "/" + f.Namespace
 }
 
-// AddVolume gives a Pod the volume of the files, and returns it.
+// AddVolume adds the volume for the files to a Pod, and returns it. If the Pod already has a volume for the same
+// PersistentVolumeClaim, it returns that volume instead.
 func (f Files) AddVolume(pod *corev1.PodSpec) corev1.Volume {
 	volume := corev1.Volume{Name: ClaimVolume}
 	switch {
 	case f.Spec.ClaimName != "":
-		// The kubelet may never start a Pod that names one claim twice.
+		// Reuse an existing volume, because the kubelet may never start a Pod that refers to the same PVC twice.
 		i := slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool {
 			return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == f.Spec.ClaimName
 		})

@@ -14,14 +14,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Pods outlive an upgrade of Gangway, so nothing that this file gives them may change. A golden file pins it.
+// Pods outlive an upgrade of Gangway, so what this file adds to them must not change between releases. A golden file
+// checks that.
 
-// ModelPath returns the folder in which containers find the weights.
+// ModelPath returns the directory in which containers find the weights.
 func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
 	return path.Join(ClaimPath, download.Path(spec.Model, commit, spec.Include))
 }
 
-// Mount gives a Pod the volume of the weights. It keeps the variables and mounts that the Pod has.
+// Mount adds the weights volume to a Pod, along with the related mounts and environment variables. It does not override
+// variables or mounts that the Pod already has.
 func Mount(pod *corev1.PodSpec, weights Files) {
 	volume := weights.AddVolume(pod)
 	AddVolume(pod, corev1.Volume{Name: ScratchVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
@@ -32,7 +34,8 @@ func Mount(pod *corev1.PodSpec, weights Files) {
 	}
 	modelPath := corev1.EnvVar{Name: EnvModelPath, Value: weights.ModelPath()}
 
-	// Init containers stay online, because they often fetch something else from the hub, such as an adapter.
+	// Init containers do not get HF_HUB_OFFLINE, because they often fetch something else from the Hugging Face Hub,
+	// such as an adapter.
 	for i := range pod.InitContainers {
 		AddMounts(&pod.InitContainers[i], files)
 		PrependEnv(&pod.InitContainers[i], modelPath)
@@ -43,26 +46,27 @@ func Mount(pod *corev1.PodSpec, weights Files) {
 		env := []corev1.EnvVar{
 			modelPath,
 			{Name: "HF_HUB_OFFLINE", Value: "1"},
-			// Transformers copies a model's code here at each start. Pods that shared the folder could import half a file.
+			// Transformers copies a model's code here at each startup. If Pods shared the directory, one could import a
+			// half-written file.
 			{Name: "HF_MODULES_CACHE", Value: ScratchPath + "/modules"},
 		}
 		PrependEnv(c, slices.Concat(env, CachesIn(CacheFolder(pod, c, weights.Spec.Model)))...)
 	}
 }
 
-// CachesIn returns the variables that make an engine keep its compiled code in a folder.
+// CachesIn returns the environment variables that make an engine keep its compiled code in the given directory.
 func CachesIn(folder string) []corev1.EnvVar {
 	return []corev1.EnvVar{
 		{Name: "VLLM_CACHE_ROOT", Value: folder + "/vllm"},
-		// Not SGLANG_CACHE_DIR, which also has files that two servers must not share.
+		// SGLANG_CACHE_DIR is not used, because that directory also holds files that two servers must not share.
 		{Name: "SGLANG_DG_CACHE_DIR", Value: folder + "/deep_gemm"},
 		{Name: "TORCHINDUCTOR_CACHE_DIR", Value: folder + "/inductor"},
 		{Name: "TRITON_CACHE_DIR", Value: folder + "/triton"},
 	}
 }
 
-// CacheFolder returns the folder of what a container compiles. It has the user in its name, because one user cannot
-// write to the folders that another has created.
+// CacheFolder returns the directory for a container's compiled code. Its name includes the user ID, if one is set,
+// because a user cannot write to directories that another user has created.
 func CacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string {
 	folder := CachesPath + "/" + strings.ReplaceAll(model, "/", "--")
 	ofContainer := ptr.Deref(c.SecurityContext, corev1.SecurityContext{}).RunAsUser
@@ -73,14 +77,14 @@ func CacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string 
 	return folder
 }
 
-// AddVolume adds one whose name the Pod does not use yet.
+// AddVolume adds a volume to a Pod, unless the Pod already has a volume with that name.
 func AddVolume(pod *corev1.PodSpec, volume corev1.Volume) {
 	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volume.Name }) {
 		pod.Volumes = append(pod.Volumes, volume)
 	}
 }
 
-// AddMounts adds those whose paths the container does not use yet.
+// AddMounts adds volume mounts to a container, skipping any whose path is already mounted.
 func AddMounts(c *corev1.Container, mounts ...corev1.VolumeMount) {
 	for _, mount := range mounts {
 		if !slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return path.Clean(m.MountPath) == mount.MountPath }) {
@@ -89,7 +93,8 @@ func AddMounts(c *corev1.Container, mounts ...corev1.VolumeMount) {
 	}
 }
 
-// PrependEnv puts variables first, because the kubelet expands $(NAME) only in those that follow NAME.
+// PrependEnv inserts variables at the start of a container's environment, skipping any that are already set. They go
+// first because the kubelet expands $(NAME) only in the variables that follow NAME.
 func PrependEnv(c *corev1.Container, variables ...corev1.EnvVar) {
 	missing := slices.DeleteFunc(variables, func(v corev1.EnvVar) bool {
 		return slices.ContainsFunc(c.Env, func(own corev1.EnvVar) bool { return own.Name == v.Name })

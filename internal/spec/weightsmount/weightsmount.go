@@ -1,22 +1,23 @@
-// Package weightsmount gives Pods the volumes, folders and variables for spec.weights. Pods outlive an upgrade of Gangway,
-// so none of them may change.
+// Package weightsmount adds the volumes, mounts and environment variables for spec.weights to Pods. Pods outlive an
+// upgrade of Gangway, so what it adds must not change between releases.
 //
-// Released types of plan have fields of this package's types, so it cannot move to download.
+// It cannot be merged into package download, because released types in package plan have fields of its types.
 package weightsmount
 
-// EnvModelPath is the variable with the folder of the weights.
+// EnvModelPath is the environment variable that holds the directory of the weights.
 const EnvModelPath = "MODEL_PATH"
 
 const (
-	// ClaimVolume is the volume of the weights in any place, unless the Pod has one for their claim already.
+	// ClaimVolume is the name of the weights volume, whether it is a PVC, a hostPath or an emptyDir. If the Pod already
+	// has a volume for the same PVC, that volume is used instead.
 	ClaimVolume = "gangway-weights"
-	// ScratchVolume is an emptyDir.
+	// ScratchVolume is the name of an emptyDir volume for files that are private to the Pod.
 	ScratchVolume = "gangway-scratch"
 
-	// ClaimPath has the root of that volume. Only the download can write to it.
+	// ClaimPath is where the root of the weights volume is mounted. Only the download can write to it.
 	ClaimPath = "/gangway/volume"
-	// CachesPath has the folder of that volume which engines compile to.
+	// CachesPath is the mount path of the weights volume's directory for the engines' compiled code.
 	CachesPath = "/gangway/caches"
-	// ScratchPath has ScratchVolume.
+	// ScratchPath is the mount path of ScratchVolume.
 	ScratchPath = "/gangway/scratch"
 )
