@@ -5,12 +5,14 @@ import (
 	"strings"
 )
 
-// An autoscaled cluster has a model that serves, an autoscaler that changes the replicas of groups and roles at any step,
-// and a user who tries versions behind pauses and partitions, and takes them back.
+// This file generates autoscaled runs. In these runs, the model is already serving, an autoscaler can change the number
+// of groups and role replicas at any step, and a user tries new versions behind pauses and partitions and rolls them
+// back.
 
 const autoscaledSteps = 90
 
-// autoscaledHeader gives the model of a header its roles.
+// autoscaledHeader replaces the roles in a script header with random replica counts and roles for an autoscaled run. It
+// also queues a first "run" step, so that the model is serving when the random steps begin.
 func (g *generator) autoscaledHeader(header string) string {
 	header, _, _ = strings.Cut(header, " roles=")
 	g.opening = []string{"run"}
@@ -54,7 +56,7 @@ func (g *generator) autoscaledStep(sim *simulation) string {
 	}
 }
 
-// releaseChange draws a new version, a rollback, a pause or a partition.
+// releaseChange returns the arguments of a random "set" step: a new version, a rollback, a pause or a partition.
 func (g *generator) releaseChange(sim *simulation, role string) string {
 	switch n := g.IntN(10); {
 	case n < 4:

@@ -5,13 +5,14 @@ import (
 	"strings"
 )
 
-// A busy cluster starts with a model that serves, and has the ordinary trouble of production: few GPUs, Pods that stay
-// sick, revisions that never start, and evictions. Its steps are larger than those of other clusters, so that rollouts
-// get far.
+// This file generates busy runs. A busy run starts with a serving model and has the ordinary problems of production:
+// few GPUs, Pods that stay unready, revisions that never start, and evictions. Each step does more work than in other
+// runs, so that rollouts get far.
 
 const busySteps = 60
 
-// busyHeader gives the model of a header more replicas, and draws its cluster.
+// busyHeader gives a script header random replicas and roles for a busy run, which has production problems such as
+// scarce GPUs. It also queues the opening steps, which may limit the GPUs and the quota to about the size of the model.
 func (g *generator) busyHeader(header string) string {
 	header, _, _ = strings.Cut(header, " roles=")
 	header += fmt.Sprintf(" replicas=%d roles=%s", 1+g.IntN(3), g.Pick("a:1:0", "a:2:0", "a:3:0", "a:2:1", "a:1:1,b:1:0", "a:1:0,b:2:0", "a:2:0,b:2:0"))
@@ -64,7 +65,7 @@ func (g *generator) busyStep(sim *simulation) string {
 	case n < 99:
 		return "set " + g.Change(ms)
 	default:
-		// Pods from before the route have no preStop hook.
+		// Pods that were created before the model had a route do not have a preStop hook.
 		return g.Pick("crash", "set route 30")
 	}
 }

@@ -17,17 +17,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// capacity is the simulation's own count of what can answer requests. It uses nothing of plan/state.
+// capacity is the simulation's own count of the groups and role replicas that can serve requests. It is computed
+// independently of the planner's package plan/state.
 type capacity struct {
-	// whole is the number of whole role replicas, by group and role.
+	// complete is the number of role replicas whose Pods are all Ready, by group ordinal and role name.
 	whole map[int]map[string]int
-	// serving maps the groups that serve to their revision.
+	// serving maps the ordinal of each serving group to the hash of its newest revision.
 	serving map[int]string
-	// entries are the entry Pods of the whole role replicas.
+	// entries are the entry Pods of the complete role replicas.
 	entries []*corev1.Pod
 }
 
-// capacityOf counts the capacity of some Pods, without those that are gone.
+// capacityOf computes the capacity that the given Pods provide. It leaves out a role replica if gone is true for one of
+// its Pods, or if one of its Pods is waiting for an in-place update.
 func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, gone func(*corev1.Pod) bool) capacity {
 	c := capacity{whole: map[int]map[string]int{}, serving: map[int]string{}}
 	for g, replicas := range sim.byReplica(all) {
@@ -66,7 +68,8 @@ func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*core
 	return c
 }
 
-// roleHashes returns the hashes of the roles of a spec, which are slow to compute.
+// roleHashes returns the template hash of each role in the spec. The hashes are slow to compute, so they are cached for
+// each generation.
 func (sim *simulation) roleHashes(ms *workloadv1alpha1.ModelServing) map[string]string {
 	key := string(ms.UID) + "/" + strconv.FormatInt(ms.Generation, 10)
 	if sim.specHashes[key] == nil {
@@ -87,7 +90,8 @@ func isOptional(spec *workloadv1alpha1.ModelServingSpec, role string) bool {
 	return isSet && n == 0
 }
 
-// replicasOf returns the replicas of a role in a spec, or in the last one that had the role.
+// replicasOf returns a role's replica count in the spec. If the spec no longer has the role, it returns the last count
+// that the manager recorded.
 func (sim *simulation) replicasOf(ms *workloadv1alpha1.ModelServing, role string) int {
 	for _, r := range ms.Spec.Template.Roles {
 		if r.Name == role {
@@ -97,14 +101,21 @@ func (sim *simulation) replicasOf(ms *workloadv1alpha1.ModelServing, role string
 	return sim.roleReplicas[role]
 }
 
-// liveCapacity counts the capacity of the cluster as it is, without what Gangway is deleting.
+// liveCapacity returns the current capacity of the cluster, without the Pods that Gangway is removing.
 func (sim *simulation) liveCapacity() capacity {
 	ms := sim.modelServing()
 	return sim.capacityOf(ms, sim.ownedPods(), func(p *corev1.Pod) bool { return isRemoving(&ms.Status, p) })
 }
 
-// expect checks a number in a script: "serving N" groups, or "ready|pods|requests|standby|restarted N [TEXT]" Pods with a text in their name
-// or image, "updated N" groups in the status, "condition 0|1 TYPE REASON", or "events N TEXT" so far.
+// expect carries out an "expect" step, which reports a violation unless a count equals N. The forms are:
+//
+//   - "serving N" counts the serving groups.
+//   - "ready|pods|requests|standby|restarted N [TEXT]" counts the Pods in that state whose name, image or weights
+//     contain TEXT.
+//   - "jobs N" counts the download Jobs created so far.
+//   - "updated N" checks status.updatedReplicas.
+//   - "condition 0|1 TYPE REASON" checks whether a condition has that reason.
+//   - "events N TEXT" counts the Events so far that contain TEXT.
 func (sim *simulation) expect(f []string) {
 	got := 0
 	for _, p := range sim.ownedPods() {
@@ -140,7 +151,7 @@ func (sim *simulation) expect(f []string) {
 	}
 }
 
-// getsRequests reports whether a Pod is a ready endpoint of the Service of the route.
+// getsRequests reports whether a Pod is a ready endpoint of the Service that the model's route points to.
 func (sim *simulation) getsRequests(p *corev1.Pod) bool {
 	service, ok := sim.stores[services].objects[names.Service(modelServingName)].(*corev1.Service)
 	return ok && isReady(p) && labels.SelectorFromValidatedSet(service.Spec.Selector).Matches(labels.Set(p.Labels))
@@ -148,7 +159,8 @@ func (sim *simulation) getsRequests(p *corev1.Pod) bool {
 
 func isEntry(p *corev1.Pod) bool { return originalLabel(p, names.LabelEntry) != "" }
 
-// isFront reports whether a Pod is an entry of the role that gets requests.
+// isFront reports whether a Pod is an entry Pod of the first role, which is the role that receives requests in the
+// simulation.
 func isFront(ms *workloadv1alpha1.ModelServing, p *corev1.Pod) bool {
 	return isEntry(p) && originalLabel(p, names.LabelRole) == ms.Spec.Template.Roles[0].Name
 }

@@ -23,74 +23,114 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The simulation is a cluster in memory: an API server with nodes, and a manager that reads from caches.
-// There is one cache for each kind, and each one shows an earlier state of the API server. Stored objects
-// are never modified, so that the caches can share them.
+// The simulation_*_test.go files test the planner against an in-memory cluster that contains one ModelServing. The
+// planner is the real code. The API server, the nodes, the kubelets, the schedulers, the Gateway and the manager that
+// applies the plans are simulated.
+//
+// # How a run works
+//
+// A run is a script: a header that describes the cluster, followed by steps such as "set image a 2" or "crash" (see
+// simulation.step). A script is either written by hand or produced from a seed by a generator. The same script always
+// gives the same run.
+//
+// The manager works in passes. A pass takes a snapshot from the caches, computes a plan, and applies it one write at a
+// time, so other steps can happen between any two writes. Each kind of object has its own cache, which can lag behind
+// the API server (see store). Stored objects are never modified, so that the caches can share them.
+//
+// The check... methods are the invariants. They run when a plan is computed, at each write, and when the cluster is at
+// rest, which means that nothing changes any more. A failed check calls simulation.violate. Most runs end by repairing
+// all failures and checking that the cluster converges to the spec. A failing random script is shrunk and printed.
+//
+// # Terms
+//
+//   - A unit is what a rollout replaces as a whole: a ServingGroup or, with RoleRollingUpdate, a role replica.
+//   - A pool is a set of units with common rollout limits (see unitPool).
+//   - A position is the ordinal that partitions and scaling use. A replacement replica has a new ordinal, but takes the
+//     position of the original.
+//   - The partners of a prefill or decode replica are the replicas of the other role in its group that have the same
+//     weights.
+//   - "Another client" is any API client other than the manager.
+//
+// # Extending the simulation
+//
+//   - To add an event, add a case to simulation.step, document it there, and let a generator produce it.
+//   - To add an invariant, call a new check from manager.startPass (plans), simulation.write or manager.writeStatus
+//     (writes), or checkAtRest or checkConverged (results). The first two words of its message identify the failure
+//     while a script is shrunk.
+//   - To exempt a case from an invariant, add a counted exception to simulation_exceptions_test.go.
+//   - To add a kind of random run, add an entry to the generators table.
+//   - To keep a failure as a regression test, save its script in testdata/simulation.
 
-// simulation is the state of the cluster, and what the invariants need to know about its history.
+// simulation is an in-memory cluster with one ModelServing and the manager that reconciles it. It holds the API
+// server's objects, the nodes, the clock and the injected failures, together with the history that the invariants need.
+// Tests drive it by calling step, and read the first failed invariant from violation.
 type simulation struct {
-	// turn is the argument of the last step "turn".
+	// swapState is the model swapping state that the Gateway's control plane reports. It is the argument of the last
+	// "turn" step, or "" if there was none.
 	turn string
 
 	now    time.Time
 	stores map[kind]*store
 	nodes  map[string]*corev1.Node
 	gang   state.GangSupport
-	// hungPods are the UIDs of Pods that do not terminate.
+	// hungPods contains the UIDs of the Pods that do not terminate promptly when they are deleted.
 	hungPods map[types.UID]bool
-	// stuckPods are those of them that do not even when their grace period is over.
+	// stuckPods contains the hung Pods that do not terminate even after their grace period.
 	stuckPods map[types.UID]bool
-	// sickPods are the UIDs of Pods that do not become Ready again.
+	// sickPods contains the UIDs of the Pods that cannot become Ready until they are healed.
 	sickPods map[types.UID]bool
-	// probeFailures is when the probe of each Pod last began to fail.
+	// probeFailures records when each Pod's readiness probe last began to fail.
 	probeFailures map[types.UID]time.Time
-	// limitsChangedIn is the generation that last changed the size or limits of a role or, for "", of the groups.
+	// limitsChangedIn maps a role name to the generation that last changed the role's size or rollout limits. The key
+	// "" stands for the groups.
 	limitsChangedIn map[string]int64
-	// checksProofs is set by the step check-proofs.
+	// checksProofs makes checkProof limit versions that have not served yet. The step "check-proofs" sets it.
 	checksProofs bool
-	// gpus is how many Pods fit on the nodes; 0 for any number.
+	// gpus is the number of Pods that fit on the nodes, or 0 for no limit.
 	gpus int
-	// lastRequest is when a pass last saw that a Pod got requests.
+	// lastRequest records, for each Pod, the last time that a pass saw the Pod receiving requests.
 	lastRequest map[types.UID]time.Time
 	gateway     ownGateway
 	volume      volume
 	disks       disks
 	kueue       kueueCluster
-	// controller is that of the Gateway; "" for a cluster without one. httpRoute is nil for none.
+	// controller is the Gateway's controller name, or "" if the cluster has no Gateway. httpRoute is the model's
+	// HTTPRoute, or nil.
 	controller gatewayv1.GatewayController
 	httpRoute  *gatewayv1.HTTPRoute
-	// routedSince has the Pods whose name the HTTPRoute has had.
+	// wasRouted is true for the Pods whose served model name has appeared in the HTTPRoute.
 	routedSince map[types.UID]bool
-	// mostScheduled is the highest number of replicas with nodes so far, by "group/role".
+	// mostScheduled is the highest number of scheduled role replicas so far, keyed by "group/role".
 	mostScheduled map[string]int32
-	// specHashes caches the hashes of the roles of each spec.
+	// specHashes caches the role template hashes of each spec, keyed by "UID/generation".
 	specHashes map[string]map[string]string
 
 	lastUID, lastVersion int
 	failures             failures
 	releases             releases
-	// hasBeenReady are the UIDs of the Pods that have been Ready.
+	// hasBeenReady contains the UIDs of the Pods that have ever been Ready.
 	hasBeenReady map[types.UID]bool
-	// quota is the maximum number of Pods; 0 for none.
+	// quota is the maximum number of Pods that the API server accepts, or 0 for no limit.
 	quota int
-	// damaged are the ControllerRevisions that another client took from the ModelServing, by hash.
+	// damaged contains the original ControllerRevisions that another client has deleted, replaced or disowned, keyed by
+	// hash.
 	damaged map[string]*appsv1.ControllerRevision
-	// roleReplicas is the last number of replicas in the spec of each role, as far as the manager recorded it.
+	// roleReplicas is each role's replica count in the last spec that contained the role and that the manager recorded.
 	roleReplicas map[string]int
 	// templates caches decoded revisions by hash.
 	templates map[string]decodedRevision
 	indexes   indexes
 
 	manager *manager
-	// plannedFor is the ModelServing of the last pass.
+	// plannedFor is the ModelServing that the last pass planned for.
 	plannedFor *workloadv1alpha1.ModelServing
 	groups     map[int]*groupRecord
 	decisions  map[string]decision
 	events     []action.Event
 	violation  error
-	// clockStopped: run does not wait until the manager wants the next pass.
+	// clockStopped makes run return instead of advancing the clock to the manager's next requeue time.
 	clockStopped bool
-	// log and the on... functions report what happens.
+	// log and the on... callbacks let a test observe the run. By default, they do nothing.
 	log             func(format string, args ...any)
 	onPassStarted   func(*pass)
 	onWrite         func(action.Action)
@@ -143,14 +183,14 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 	return sim
 }
 
-// violate records the first violation of an invariant.
+// violate records that an invariant has failed. Only the first violation is kept.
 func (sim *simulation) violate(format string, args ...any) {
 	if sim.violation == nil {
 		sim.violation = fmt.Errorf(format, args...)
 	}
 }
 
-// timestamp is the current time with the precision of the API.
+// timestamp returns the simulated time truncated to seconds, which is the precision of API timestamps.
 func (sim *simulation) timestamp() metav1.Time { return metav1.NewTime(sim.now.Truncate(time.Second)) }
 
 func (sim *simulation) modelServing() *workloadv1alpha1.ModelServing {
@@ -185,7 +225,8 @@ func (sim *simulation) storeObject(o action.Object) {
 	sim.stores[kindOf(o)].put(o)
 }
 
-// updateObject changes a stored object on behalf of another client than the manager.
+// updateObject applies change to a copy of o and stores the copy. It simulates a write by a client other than the
+// manager.
 func updateObject[T action.Object](sim *simulation, o T, change func(T)) {
 	c := o.DeepCopyObject().(T)
 	change(c)
@@ -200,7 +241,8 @@ type response struct {
 
 var success response
 
-// write carries out an action of the manager, as controllers/apply does.
+// write applies one of the manager's actions to the simulated API server, as controllers/apply does, and checks the
+// invariants for that write.
 func (sim *simulation) write(a action.Action) response {
 	if route, isRoute := a.Object.(*gatewayv1.HTTPRoute); isRoute {
 		sim.writeRoute(a.Verb, route)
@@ -267,7 +309,7 @@ func (sim *simulation) write(a action.Action) response {
 	return success
 }
 
-// conflictMessage ends the response to an update of an object that has changed.
+// conflictMessage is the end of the error message for an update whose resourceVersion is outdated.
 const conflictMessage = "the object has been modified"
 
 // checkUpdate checks that an update changes only fields that the API server allows to change.
@@ -303,7 +345,7 @@ func (sim *simulation) create(k kind, o action.Object) {
 				Message: "Scheduling is blocked due to non-empty scheduling gates", LastTransitionTime: sim.timestamp(),
 			}}
 		}
-		defer sim.checkSubmitted(pod) // It needs the Pod's UID.
+		defer sim.checkSubmitted(pod) // The check needs the UID that createObject assigns.
 	}
 	if k == jobs {
 		sim.volume.jobs++
@@ -318,7 +360,7 @@ func (sim *simulation) create(k kind, o action.Object) {
 	sim.createObject(o)
 }
 
-// mutatePod does what the Pod webhook does.
+// mutatePod simulates the Pod webhook. It also saves Gangway's labels in annotations, where originalLabel reads them.
 func (sim *simulation) mutatePod(pod *corev1.Pod) {
 	for _, key := range names.ReservedLabels() {
 		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, originalKeys[key], pod.Labels[key])
@@ -332,7 +374,8 @@ func (sim *simulation) mutatePod(pod *corev1.Pod) {
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationTaskSpec, originalLabel(pod, names.LabelRole))
 }
 
-// delete deletes an object. A Pod on a node terminates first.
+// delete deletes an object. A scheduled Pod that has not finished first terminates with a grace period of 30 seconds,
+// unless force is true.
 func (sim *simulation) delete(k kind, o action.Object, force bool) {
 	pod, isPod := o.(*corev1.Pod)
 	ended := isPod && (pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded)

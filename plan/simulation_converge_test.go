@@ -106,7 +106,7 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 			}
 		}
 	}
-	// Groups without Pods have a PodGroup, too. A stand-in keeps the position of the group that it has replaced.
+	// A group without Pods also has a PodGroup. A replacement group keeps the position of the group that it replaced.
 	for position := 0; len(wantedGroups) < replicas; position++ {
 		name := names.Group(modelServingName, position)
 		for _, s := range ms.Status.StandIns {
@@ -130,7 +130,7 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 	}
 }
 
-// rolesOf returns the number of role replicas that a group should have while the rollout is paused, by role.
+// rolesOf returns how many replicas of each role a group should have while a RoleRollingUpdate is paused.
 func (sim *simulation) rolesOf(a *groupRecord) map[string]int {
 	wanted := map[string]int{}
 	for role := range a.roles {
@@ -141,7 +141,7 @@ func (sim *simulation) rolesOf(a *groupRecord) map[string]int {
 	return wanted
 }
 
-// wantedReplicas returns the number of role replicas that a group of a revision should have, by role.
+// wantedReplicas returns how many replicas of each role a group with the revision t should have.
 func wantedReplicas(ms *workloadv1alpha1.ModelServing, t revision.Template) map[string]int {
 	wanted := map[string]int{}
 	for i := range t.Roles {
@@ -163,7 +163,7 @@ func (sim *simulation) checkLabels(pods []*corev1.Pod) {
 		for _, key := range names.ReservedLabels() {
 			is, was := p.Labels[key], originalLabel(p, key)
 			if key == names.LabelRevision && byRole(&sim.modelServing().Spec) {
-				// Any revision with an equal template of the role is right.
+				// Any revision that has the same template for this role is correct.
 				if t, _ := sim.template(is); t.RoleHashes[originalLabel(p, names.LabelRole)] == originalLabel(p, names.LabelRoleTemplateHash) {
 					continue
 				}
@@ -175,7 +175,8 @@ func (sim *simulation) checkLabels(pods []*corev1.Pod) {
 	}
 }
 
-// checkReplica checks that the entry and all workers of a role replica exist and are Ready.
+// checkReplica checks that a role replica's entry Pod and all of its workers exist and are Ready. It adds the Services
+// that the replica needs to wantedServices.
 func (sim *simulation) checkReplica(g int, id string, r *roleReplicaPods, wantedServices map[string]bool) {
 	t, _ := sim.template(r.hash)
 	role, _ := t.Role(r.role)
@@ -200,7 +201,7 @@ func (sim *simulation) checkReplica(g int, id string, r *roleReplicaPods, wanted
 	}
 }
 
-// checkPodRevision checks that a Pod has the update revision unless it is paused or protected.
+// checkPodRevision checks that a Pod is up to date, unless the rollout is paused or a partition may protect the Pod.
 func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *corev1.Pod, update *appsv1.ControllerRevision, target revision.Template, partition int, paused bool) {
 	if paused {
 		return
@@ -274,7 +275,7 @@ func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *a
 		used[hashOf(r.CurrentRevision)], used[hashOf(r.FallbackRevision)] = true, true
 	}
 	for _, p := range sim.ownedPods() {
-		// The repair of a label can choose another revision with the same template.
+		// When Gangway repairs the label, it can choose another revision with the same template.
 		used[originalLabel(p, names.LabelRevision)], used[p.Labels[names.LabelRevision]] = true, true
 	}
 	for _, o := range sim.stores[podGroups].objects {
@@ -282,7 +283,7 @@ func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *a
 	}
 	spare := 0
 	for _, o := range sim.stores[revisions].objects {
-		// One that lost its label after its last Pod was deleted exists until the ModelServing is deleted.
+		// A revision that lost its label after its last Pod was deleted remains until the ModelServing is deleted.
 		if controlledBy(o, ms.UID) && !used[o.GetLabels()[names.LabelRevision]] && !exceptUnlabeledRevision.Applies(o.GetLabels()[names.LabelModelServing] == "") {
 			spare++
 		}

@@ -11,13 +11,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// These are the exceptions to the invariants, and TestSoak prints how often each one applies. An exception covers only the Pod, unit
-// or role that its reason is about. A unit is a ServingGroup or a role replica.
+// This file lists the exceptions to the invariants. TestSoak prints how often each exception applies. An exception
+// covers only the Pod, unit or role that its reason describes. A unit is a ServingGroup or a role replica.
 
-// Exceptions to maxUnavailable.
+// These are the exceptions to the rule that Gangway stays within maxUnavailable (the budget).
 var (
-	// After an edit or an undo, a rollout replaces the Pods that fail requests within maxUnavailable, because they may still serve
-	// most requests. Only if the rollout stalls does Gangway ignore the budget, one unit at a time (docs/held-rollouts.md).
+	// After an edit or a rollback, a rollout stays within maxUnavailable when it replaces Pods that fail requests,
+	// because they may still serve most requests. Gangway ignores the budget only if the rollout stalls, and then for
+	// one unit at a time (docs/held-rollouts.md).
 	exceptUnblocking     = invariantexceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
 	exceptCrashed        = invariantexceptions.New("budget: the unit has crashed, so the rollout takes the place of its recovery")
 	exceptDoomedSurplus  = invariantexceptions.New("budget: a group or its replacement has lost a Pod, so ServingGroupRecreate would delete it anyway")
@@ -38,7 +39,7 @@ var (
 	exceptThreeWeights   = invariantexceptions.New("budget: the group has three sets of weights, so the budget for groups applies")
 )
 
-// Exceptions to the rule that no deletion or update cuts a request.
+// These are the exceptions to the rule that deleting or updating a Pod must not interrupt a request.
 var (
 	exceptBrokenReplica = invariantexceptions.New("drain: the role replica has failed, so its requests may be lost anyway")
 	exceptRecovery      = invariantexceptions.New("drain: a recovery does not wait for the Gateway's open requests")
@@ -47,7 +48,7 @@ var (
 	exceptUpdateTimeout = invariantexceptions.New("drain: the in-place update has missed its deadline")
 )
 
-// Exceptions to the order of a scale-down.
+// These are the exceptions to the order in which a scale-down removes groups and role replicas.
 var (
 	exceptUnresponsive = invariantexceptions.New("scale-down: the unit hangs, fails requests or does not respond to the Gateway")
 	exceptDegraded     = invariantexceptions.New("scale-down: the updated group has an unresponsive replica, and the outdated group is healthier")
@@ -60,7 +61,7 @@ var (
 	exceptKeptPartner  = invariantexceptions.New("scale-down: the group has two sets of weights, and keeps old replicas as partners")
 )
 
-// Exceptions to the limits on how far a version spreads.
+// These are the exceptions to the limits on how many groups or role replicas may get a new version.
 var (
 	exceptNoAlternative     = invariantexceptions.New("spread: no other revision exists and has its weights")
 	exceptEmptyVersion      = invariantexceptions.New("spread: the group would have no Pods on an earlier revision")
@@ -75,7 +76,7 @@ var (
 	exceptAbandonedUpdate   = invariantexceptions.New("spread: the group is replaced because its in-place update has another revision")
 )
 
-// Exceptions to the rules for evictions and recoveries.
+// These are the exceptions to the rules for evictions and recoveries.
 var (
 	exceptEvictsFailed = invariantexceptions.New("eviction: the group serves only with replicas that have crashed or are being updated")
 	exceptLookalike    = invariantexceptions.New("recovery: another replica of the role lost a Pod unobserved, and the two look alike")
@@ -84,7 +85,7 @@ var (
 	exceptEscalation   = invariantexceptions.New("recovery: the group has missed the deadline of an earlier recovery")
 )
 
-// Exceptions to the rules for creating Pods and PodGroups.
+// These are the exceptions to the rules for creating Pods and PodGroups.
 var (
 	exceptPodGroupLost  = invariantexceptions.New("create: another client deleted the PodGroup after the pass saw it")
 	exceptStaleGroup    = invariantexceptions.New("create: the pass had not yet seen that the group's last Pods are terminating")
@@ -93,7 +94,7 @@ var (
 	exceptStuckPod      = invariantexceptions.New("create: a replica that cannot terminate does not count toward maxSurge")
 )
 
-// Exceptions to the checks at rest.
+// These are the exceptions to the checks that run when the cluster is at rest (nothing changes any more).
 var (
 	exceptSurveyPending     = invariantexceptions.New("at rest: the status counts wait for a scale-down to choose its units")
 	exceptColdStart         = invariantexceptions.New("at rest: no group serves, and the Gateway buffers requests instead of sending them to a new Pod")
@@ -111,20 +112,22 @@ var (
 	exceptQuotaKept         = invariantexceptions.New("quota: the incomplete group has been Ready, so it keeps its quota")
 )
 
-// Exceptions to the rules for Kueue.
+// These are the exceptions to the rules for models that Kueue manages.
 var (
 	exceptOldReplica = invariantexceptions.New("Kueue: the Pod completes a running replica that was created before the queue label changed")
-	// The manager finds a new Workload only through its Pods. The garbage collector deletes it soon after those are gone.
+	// The manager finds a new Workload only through its Pods. The garbage collector deletes the Workload soon after
+	// those Pods are gone.
 	exceptLeftoverWorkload = invariantexceptions.New("Kueue: new Pods meet a Workload whose own Pods were deleted before the manager could adopt it")
 	exceptGroupTerminates  = invariantexceptions.New("Kueue: the evicted Workload keeps its quota until the last Pod of its deleted group has stopped")
 	exceptAwaitsProof      = invariantexceptions.New("Kueue: the Pods have a broken image, and are not replaced before the new revision has served")
 	exceptReservedNodes    = invariantexceptions.New("Kueue: the Workload keeps the places of removed replicas, because their nodes stay reserved")
-	// Kueue finishes an eviction only when it sees a Pod, and the group that has precedence may need that quota.
+	// Kueue finishes an eviction only when it sees a Pod of the Workload, and a group that has precedence may need the
+	// quota.
 	exceptUnfinishedEviction = invariantexceptions.New("Kueue: the backoff ends with a Workload that still has its quota but gets no Pods")
 	exceptUnseenEviction     = invariantexceptions.New("Kueue: the evicted Pod is gone or stuck, and the cached Workload does not show the eviction")
 )
 
-// Exceptions to the checks that only one generator makes.
+// These are the exceptions to the checks that belong to a single generator.
 var (
 	exceptBrokenImage     = invariantexceptions.New("forecast: it cannot know that an image is broken")
 	exceptAddedGroups     = invariantexceptions.New("forecast: groups that are added during a rollout of roles serve before they are available")
@@ -135,13 +138,15 @@ var (
 	exceptDrainInRollout  = invariantexceptions.New("node drain: a rollout of groups may leave fewer complete groups")
 )
 
-// podException is an exception together with the Pods that it covers in one check.
+// podException pairs an exception with a predicate for the Pods that it covers in one check.
 type podException struct {
 	*invariantexceptions.Exception
 	covers func(*corev1.Pod) bool
 }
 
-// isExempt reports whether a unit works only with the help of Pods that some exceptions cover.
+// isExempt reports whether a group or role replica works only because of Pods that the exceptions cover. worksWithout
+// reports whether it still works without the Pods for which gone is true. The exceptions are tried cumulatively, and
+// the first exception that makes worksWithout false is counted as applied.
 func isExempt(worksWithout func(gone func(*corev1.Pod) bool) bool, all ...podException) bool {
 	for i, e := range all {
 		gone := func(pod *corev1.Pod) bool {
@@ -163,12 +168,14 @@ func (sim *simulation) budgetExceptions(p *pass) []podException {
 	}
 }
 
-// isOutsideBudget reports whether one of the budgetExceptions covers the role replica of a Pod.
+// isOutsideBudget reports whether one of the budgetExceptions lets a pass stop a Pod's role replica regardless of
+// maxUnavailable.
 func (sim *simulation) isOutsideBudget(p *pass, pod *corev1.Pod) bool {
 	return slices.ContainsFunc(sim.budgetExceptions(p), func(e podException) bool { return e.Applies(e.covers(pod)) })
 }
 
-// recoversWith reports whether the recovery policy would recreate a Pod together with one that has failed.
+// recoversWith reports whether recovering from a failed Pod would also recreate pod. That is the case if hasFailed is
+// true for a Pod in the same role replica or, with ServingGroupRecreate, in the same group.
 func (p *pass) recoversWith(pod *corev1.Pod, hasFailed func(*corev1.Pod) bool) bool {
 	recreatesGroups := p.snapshot.ModelServing.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup
 	return slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool {
@@ -176,14 +183,15 @@ func (p *pass) recoversWith(pod *corev1.Pod, hasFailed func(*corev1.Pod) bool) b
 	})
 }
 
-// isDoomed reports whether another client has deleted a Pod with which the recovery policy would recreate this Pod's whole group.
+// isDoomed reports whether ServingGroupRecreate is going to recreate a Pod's group anyway, because the group has lost a
+// Pod that Gangway did not remove.
 func (sim *simulation) isDoomed(p *pass, pod *corev1.Pod) bool {
 	ms := p.snapshot.ModelServing
 	isDeleted := func(other *corev1.Pod) bool { return other.DeletionTimestamp != nil && !isRemoving(&ms.Status, other) }
 	return ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup && (p.recoversWith(pod, isDeleted) || sim.hasVanishedPod(p, groupOf(pod)))
 }
 
-// hasVanishedPod reports whether a group has lost a Pod to a fault, and the Pod was already gone when a pass began.
+// hasVanishedPod reports whether a group has lost a Pod to a failure, and the Pod was already gone when the pass began.
 func (sim *simulation) hasVanishedPod(p *pass, group int) bool {
 	record, seen := sim.groups[group], sim.byReplica(p.snapshot.Pods)[group]
 	if record == nil || !record.failed {
@@ -209,13 +217,13 @@ func (p *pass) hasCrashedUnit(pod *corev1.Pod) bool {
 	})
 }
 
-// isUpdating reports whether a Pod's in-place update began before a pass.
+// isUpdating reports whether a Pod has an in-place update that began before this pass.
 func (p *pass) isUpdating(pod *corev1.Pod) bool {
 	return updateOf(&p.snapshot.ModelServing.Status, pod) != nil
 }
 
-// replicasThatFit returns how many of the wanted replicas of a role count toward its budget. Replicas without a node or quota would
-// otherwise use up maxUnavailable forever.
+// replicasThatFit returns how many of a role's wanted replicas count toward its rollout budget. It leaves out replicas
+// that lack a node or quota, which would otherwise use up maxUnavailable forever.
 func (sim *simulation) replicasThatFit(p *pass, group int, role string, wanted int) int {
 	fit := wanted
 	for _, r := range sim.byReplica(p.snapshot.Pods)[group] {
@@ -234,7 +242,8 @@ func isUnschedulable(pod *corev1.Pod) bool {
 	return pod.Spec.NodeName == "" && len(pod.Status.Conditions) > 0
 }
 
-// recordLimitChanges notes the pools whose size or limits an edit changes. The size of a role also decides which groups serve.
+// recordLimitChanges records the roles whose size or rollout limits an edit changes, and whether the edit changes them
+// for the groups. A change to a role also counts for the groups, because a role's size decides which groups serve.
 func (sim *simulation) recordLimitChanges(old, updated *workloadv1alpha1.ModelServing) {
 	limits := func(spec *workloadv1alpha1.ModelServingSpec, role string) (all []any) {
 		if role == "" {
@@ -255,7 +264,7 @@ func (sim *simulation) recordLimitChanges(old, updated *workloadv1alpha1.ModelSe
 	}
 }
 
-// hasOtherLimits reports whether the size or the limits of a Pod's pool have changed since a decision.
+// hasOtherLimits reports whether the size or the rollout limits that apply to a Pod have changed since the decision d.
 func (sim *simulation) hasOtherLimits(d decision, pod *corev1.Pod) bool {
 	pool := ""
 	if byRole(d.spec) {

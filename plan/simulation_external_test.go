@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// originalKeys maps each label of Gangway to the annotation that holds its original value.
+// originalKeys maps each of Gangway's labels to the annotation in which the simulation saves the label's original
+// value.
 var originalKeys = func() map[string]string {
 	keys := map[string]string{}
 	for _, label := range names.ReservedLabels() {
@@ -20,7 +21,7 @@ var originalKeys = func() map[string]string {
 	return keys
 }()
 
-// originalLabel returns the value that a label had when the Pod was created.
+// originalLabel returns the value that Gangway gave a Pod's label, even if another client has changed the label since.
 func originalLabel(p *corev1.Pod, label string) string {
 	if value, ok := p.Annotations[originalKeys[label]]; ok {
 		return value
@@ -28,8 +29,8 @@ func originalLabel(p *corev1.Pod, label string) string {
 	return p.Labels[label]
 }
 
-// isOnlyEvidenceOfRevision reports whether nothing but a Pod's label shows its group's revision. The hashes of the roles do not show it
-// if the group lacks a role, because two revisions can differ in that role alone.
+// isOnlyEvidenceOfRevision reports whether a Pod's label is the only record of its group's revision. The role template
+// hashes do not identify the revision if the group lacks a role, because two revisions can differ in that role alone.
 func (sim *simulation) isOnlyEvidenceOfRevision(pod *corev1.Pod) bool {
 	hash, roles := originalLabel(pod, names.LabelRevision), map[string]bool{}
 	for _, other := range sim.ownedPods() {
@@ -45,9 +46,10 @@ func (sim *simulation) isOnlyEvidenceOfRevision(pod *corev1.Pod) bool {
 	return len(roles) < len(t.Roles) && sim.stores[podGroups].objects[originalLabel(pod, names.LabelGroup)] == nil
 }
 
-// editLabel changes a label on behalf of another client. Gangway must restore it. The planner cannot
-// determine the origin of a Pod when both of its hashes are wrong, or when the new hash is that of a
-// revision with an equal template, so editLabel does neither.
+// editLabel changes one of Gangway's labels on a Pod on behalf of another client, so that Gangway must restore it. The
+// value "-" deletes the label. editLabel skips the edits after which the planner could not determine the Pod's
+// revision: making both of the Pod's hashes wrong, changing the only record of the revision, or using the hash of a
+// revision with an equal role template.
 func (sim *simulation) editLabel(pod *corev1.Pod, key, value string) {
 	twins := map[string]string{names.LabelRevision: names.LabelRoleTemplateHash, names.LabelRoleTemplateHash: names.LabelRevision}
 	if twin, ok := twins[labelPrefix+key]; ok && pod.Labels[twin] != originalLabel(pod, twin) {
@@ -75,9 +77,9 @@ func (sim *simulation) editLabel(pod *corev1.Pod, key, value string) {
 // labelPrefix is the prefix of Gangway's labels.
 var labelPrefix = strings.TrimSuffix(names.LabelModelServing, "name")
 
-// isExpectedRevision reports whether a group below the partition can get this revision when it has no Pods:
-// that of its PodGroup or the current revision of the status. If the latter does not exist or never got its
-// weights, any revision is allowed.
+// isExpectedRevision reports whether a group below the partition may get the given revision when it is recreated. The
+// revision of the group's PodGroup or of its Pods in the snapshot is allowed, and so is the status's current revision.
+// Any revision is allowed if the current revision does not exist, never got its weights, or has no Pods to create.
 func (sim *simulation) isExpectedRevision(group, hash string) bool {
 	s := &sim.manager.pass.snapshot
 	for _, pg := range s.PodGroups {
@@ -95,13 +97,14 @@ func (sim *simulation) isExpectedRevision(group, hash string) bool {
 	if t, _ := sim.template(hashOf(current)); !sim.volume.has(t.Weights) {
 		known = false
 	}
-	// If no Pod has the current revision any more, an outdated one that serves takes its place.
+	// If no Pod has the current revision any more, an outdated revision that is serving becomes the current revision.
 	planned := &sim.manager.pass.plan.Status
 	follows := hash == hashOf(planned.CurrentRevision) && planned.CurrentRevision != planned.UpdateRevision
 	return !known || follows || hash == hashOf(current) || sim.hasNoPods(s.ModelServing, hashOf(current))
 }
 
-// checkUpdateRevision checks that a revision in use is not replaced by another one with equal content.
+// checkUpdateRevision checks that an update revision that Pods use is not replaced by another revision with the same
+// content.
 func (sim *simulation) checkUpdateRevision(old, wanted string) {
 	was, ok := sim.template(hashOf(old))
 	now, known := sim.template(hashOf(wanted))

@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/forecast/forecasttest"
 )
 
-// TestForecastsInAnyOrderOfEvents compares forecasts of random changes with simulated clusters in which Pods, caches and
-// the manager are slow or fast at random.
+// TestForecastsInAnyOrderOfEvents forecasts random spec changes, and compares each forecast with a simulated cluster in
+// which the Pods, the caches and the manager proceed at random speeds.
 func TestForecastsInAnyOrderOfEvents(t *testing.T) { runGenerator(t) }
 
 const comparedForecast = "a forecast that can be compared"
@@ -41,8 +41,8 @@ func runForecasts(g *generator) ([]string, error) {
 		if exceptBrokenImage.Applies(hasNewBrokenImage(observed)) {
 			continue
 		}
-		// The forecast assumes that all Pods of a new group start together. Otherwise the group can serve, and so count toward
-		// maxUnavailable, before it is available.
+		// The forecast assumes that all Pods of a new group start together. If they do not, the group can serve before
+		// it is available, and then already counts in the rollout budget.
 		spec := &c.modelServing().Spec
 		if added := int(*spec.Replicas - groups); exceptAddedGroups.Applies(byRole(spec) && added > 0 && len(predicted.Recreated) > 0) {
 			predicted.MinAvailable -= added
@@ -51,12 +51,13 @@ func runForecasts(g *generator) ([]string, error) {
 		if exceptGrowingGroups.Applies(byRole(spec) && len(predicted.Recreated) > 0 && slices.ContainsFunc(spec.Template.Roles, grows)) {
 			predicted.Steps = nil
 		}
-		// The forecast assumes that all Pods are scheduled. A surge group that lacks only nodes counts toward the budget, but is not available.
+		// The forecast assumes that all Pods are scheduled. A surge group whose remaining Pods only lack nodes counts
+		// toward the budget, but is not available.
 		hasSurged := len(predicted.Temporary) > 0 && slices.ContainsFunc(spec.Template.Roles, grows)
 		if exceptUnscheduledPods.Applies(hasSurged && slices.ContainsFunc(observed.Statuses, makesRoom)) {
 			predicted.MinAvailable--
 		}
-		// A group without Pods counts as available until the rollout takes it, which no budget delays.
+		// A group without Pods counts as available until the rollout replaces it, and the budget does not delay that.
 		isWanted := func(p *corev1.Pod) bool { return hasWantedRole(spec, observed.Before, groupOf(p)) }
 		if exceptEmptyGroups.Applies(len(observed.Before) > 0 && !slices.ContainsFunc(observed.Before, isWanted)) {
 			predicted.MinAvailable = 0
@@ -73,7 +74,8 @@ func makesRoom(status workloadv1alpha1.ModelServingStatus) bool {
 	return slices.ContainsFunc(status.Removals, func(r workloadv1alpha1.RemovalStatus) bool { return r.Reason == "MakeRoom" })
 }
 
-// changeSpec returns the forecast for some changes and what happened after them.
+// changeSpec applies changes to the spec, forecasts their effect, and then runs the cluster in a random order until it
+// settles. It returns the forecast and what actually happened.
 func changeSpec(c *scriptedCluster, g *generator, changes []string) (predicted forecast.Forecast, observed forecasttest.Observed, err error) {
 	in := forecast.Input{Snapshot: c.manager.snapshot(c.modelServing()), Now: c.now}
 	observed.Before = in.Snapshot.Pods
@@ -107,12 +109,13 @@ func changeSpec(c *scriptedCluster, g *generator, changes []string) (predicted f
 	return predicted, observed, c.violation
 }
 
-// hasNewBrokenImage reports whether there are Pods with a broken image, and there were none before.
+// hasNewBrokenImage reports whether a Pod has a broken image after the change, and no Pod had one before.
 func hasNewBrokenImage(o forecasttest.Observed) bool {
 	return slices.ContainsFunc(o.After, hasBrokenImage) && !slices.ContainsFunc(o.Before, hasBrokenImage)
 }
 
-// TestForecastsEnd runs forecasts from the states that simulated clusters have after random changes and faults.
+// TestForecastsEnd checks that a forecast terminates, starting from the states that simulated clusters reach after
+// random changes and failures.
 func TestForecastsEnd(t *testing.T) { runGenerator(t) }
 
 func runForecastToItsEnd(g *generator) ([]string, error) {
@@ -134,7 +137,8 @@ func runForecastToItsEnd(g *generator) ([]string, error) {
 	return c.script, err
 }
 
-// The partition keeps the group on a revision that had no replicas of role b. The group needs that role as soon as it has Pods.
+// The partition keeps the group on a revision that had no replicas of role b. The group needs role b in order to serve
+// as soon as that role has Pods.
 func TestForecastShowsTheGapWhileARoleScalesUpFromZero(t *testing.T) {
 	sim := playSteps(t, "cluster type=group partition=1 replicas=1 roles=a:1:0,b:0:0; run; set image a 2; run; set roleReplicas b 1; sync modelservings")
 	f, err := forecast.Run(forecast.Input{Snapshot: sim.manager.snapshot(sim.modelServing()), Now: sim.now})

@@ -10,32 +10,34 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// generator draws random steps that apply to the state of a simulation. It does not change the simulation.
+// generator produces the header and the random steps of one run from a seed. It reads the simulation's state to choose
+// steps that apply, but choosing a step does not change the simulation.
 type generator struct {
 	gangwaytesting.SpecGenerator
 	seed uint64
-	// covered counts the situations that the runs of a test have reached.
+	// covered counts how often the test's runs have reached each situation of interest (see generatorEntry.covers).
 	covered map[string]uint64
-	// faults: Pods and writes can fail.
+	// faults is true if the steps may make Pods and writes fail.
 	faults bool
 	begun  bool
-	// opening are the first steps of a busy cluster.
+	// opening contains the remaining setup steps, which run before the random steps.
 	opening []string
-	// versions is the number of images that an autoscaled cluster has tried.
+	// versions counts the new images that the run has tried, so that each gets a unique tag.
 	versions int
-	// downloads is true if new weights are those of spec.weights, and false if a flag names them.
+	// downloads is true if the run changes weights through spec.weights, and false if it changes them on the engine's
+	// command line.
 	downloads bool
 }
 
-// header draws a cluster and a ModelServing.
+// header returns a random script header, which describes a cluster and a ModelServing.
 func (g *generator) header() string {
 	return "cluster volcano=" + g.Pick("new", "new", "new", "old", "none") + " " + g.Spec()
 }
 
-// step draws the next step. The weights are such that most runs are a rollout with interruptions.
+// step returns the next random step. The probabilities are chosen so that most runs are a rollout with interruptions.
 func (g *generator) step(sim *simulation) string {
 	if !g.begun {
-		// One of eight clusters starts with a quota.
+		// One in eight clusters starts with a quota.
 		g.begun = true
 		if g.IntN(8) == 0 {
 			return fmt.Sprintf("quota %d", 1+g.IntN(14))
@@ -67,7 +69,7 @@ func (g *generator) step(sim *simulation) string {
 	}
 }
 
-// labelStep changes a label, an annotation or a queue.
+// labelStep returns a step in which another client changes a Pod's label or annotation, or a PodGroup's queue.
 func (g *generator) labelStep(sim *simulation) string {
 	all := sim.ownedPods()
 	if len(all) == 0 {
@@ -83,10 +85,10 @@ func (g *generator) labelStep(sim *simulation) string {
 	key := g.Pick("name", "group-name", "role", "role-id", "entry", "revision", "role-template-hash")
 	value := g.Pick("-", "wrong")
 	if key == "name" {
-		value = "wrong" // The cache only contains Pods with this label.
+		value = "wrong" // Do not delete this label: the cache only contains Pods that have it.
 	}
 	if key == "revision" && g.IntN(2) == 0 {
-		// Use an existing revision.
+		// Use the hash of an existing revision.
 		for _, name := range slices.Sorted(maps.Keys(sim.stores[revisions].objects)) {
 			if hash := strings.TrimPrefix(name, modelServingName+"-"); g.IntN(2) == 0 {
 				value = hash
@@ -111,7 +113,7 @@ func (g *generator) managerStep(sim *simulation) string {
 	return fmt.Sprintf("do %d%s", g.IntN(n), how)
 }
 
-// podStep takes the next step in the life of a Pod, or makes it fail.
+// podStep returns a step that advances a random Pod through its lifecycle, or occasionally makes the Pod fail.
 func (g *generator) podStep(sim *simulation) string {
 	all := sim.ownedPods()
 	if len(all) == 0 {

@@ -24,23 +24,24 @@ var (
 	soakRound = flag.Uint64("soak-round", 0, "the round at which TestSoak starts, to continue an earlier soak")
 )
 
-// generatorEntry is one kind of random run.
+// generatorEntry describes one kind of random run, and how many seeds the ordinary test and the soak test give it.
 type generatorEntry struct {
 	// test is the name of the test that runs the generator by calling runGenerator.
 	test string
-	// run returns the steps that it took, and the first violation.
+	// run performs one random run. It returns the script that it played and the first violation.
 	run func(*generator) (script []string, err error)
 	// The test runs one seed for every oneIn seeds of TestSimulation, or for every shortOneIn with -short.
 	oneIn, shortOneIn uint64
-	// perRound is the number of seeds in each round of the soak.
+	// perRound is the number of seeds that each round of TestSoak runs.
 	perRound uint64
-	// regressions are seeds that once failed, and whose checks a script cannot express.
+	// regressions are seeds that once failed a check that a saved script cannot express. They run before the other
+	// seeds.
 	regressions []uint64
-	// covers lists situations that the test must reach, each with a minimum count per 100 seeds.
+	// covers maps each situation that the test must reach to its minimum count per 100 seeds.
 	covers map[string]uint64
 }
 
-// generators is the only source of random runs, for both the ordinary tests and the soak.
+// generators lists every kind of random run. Both the ordinary tests and TestSoak take their runs from this table.
 var generators = []generatorEntry{
 	{test: "TestSimulation", run: runCluster, oneIn: 1, shortOneIn: 10, perRound: 6},
 	{test: "TestModelsUnderLoad", run: runUnderLoad, oneIn: 10, shortOneIn: 50, perRound: 2},
@@ -58,7 +59,8 @@ var generators = []generatorEntry{
 	},
 	{
 		test: "TestStandIns", run: runStandIns, oneIn: 25, shortOneIn: 125, perRound: 1, covers: map[string]uint64{endsWithStandIn: 33},
-		// In these, an eviction meets an uncordon or a step of a rollout, or a Pod is first seen when it is stuck already.
+		// In these seeds, an eviction coincides with an uncordon or a rollout step, or a Pod is already stuck when it
+		// is first seen.
 		regressions: []uint64{310, 646, 717, 833, 853},
 	},
 	{
@@ -70,7 +72,7 @@ var generators = []generatorEntry{
 	{
 		test: "TestForecastsInAnyOrderOfEvents", run: runForecasts, oneIn: 60, shortOneIn: 120, perRound: 1,
 		covers: map[string]uint64{comparedForecast: 100},
-		// In these, the order of the rollout depends on how fast a surge group or an added role replica starts.
+		// In these seeds, the order of the rollout depends on how fast a surge group or an added role replica starts.
 		regressions: []uint64{17000022, 19000050},
 	},
 	{
@@ -79,7 +81,7 @@ var generators = []generatorEntry{
 	},
 	{
 		test: "TestKueueKeepsQuota", run: runKeepingQuota, oneIn: 60, shortOneIn: 150, perRound: 2,
-		// These could reach Kueue's timeout, with Pods on an unreachable node or with a broken image.
+		// These seeds could reach Kueue's timeout, with Pods on an unreachable node or with a broken image.
 		regressions: []uint64{2820014, 13000027},
 	},
 	{
@@ -94,8 +96,8 @@ var generators = []generatorEntry{
 	{test: "TestForecastsEnd", run: runForecastToItsEnd, oneIn: 10, shortOneIn: 100, perRound: 1},
 }
 
-// runGenerator runs the generator that has the name of the test. It runs one seed after the other, because a package with
-// parallel tests also runs with the race detector, at ten times the cost.
+// runGenerator runs the entry of generators that is named after the calling test. It runs the seeds sequentially,
+// because a package with parallel tests is also run with the race detector, at ten times the cost.
 func runGenerator(t *testing.T) {
 	t.Helper()
 	i := slices.IndexFunc(generators, func(e generatorEntry) bool { return e.test == t.Name() })
@@ -127,7 +129,8 @@ func runGenerator(t *testing.T) {
 	}
 }
 
-// runSeed reports whether a seed passes, and adds the situations that it reaches to covered.
+// runSeed performs the run for one seed and reports whether it passed. It adds the situations that the run reached to
+// covered.
 func (e generatorEntry) runSeed(t *testing.T, seed uint64, covered map[string]uint64) bool {
 	t.Helper()
 	g := &generator{SpecGenerator: gangwaytesting.NewSpecGenerator(seed), seed: seed, covered: covered}
@@ -151,7 +154,7 @@ func (e generatorEntry) command(seed uint64) string {
 	return command
 }
 
-// maxSoakFailures ends a soak in which one bug fails many seeds.
+// maxSoakFailures is the number of failed seeds after which TestSoak stops, because a single bug can fail many seeds.
 const maxSoakFailures = 10
 
 // TestSoak runs all generators in rounds, with seeds that their own tests do not reach:
@@ -185,7 +188,8 @@ func TestSoak(t *testing.T) {
 	t.Logf("%d runs, %d failures; to continue, pass -soak-round=%d\n%s", total, failures, round, &table)
 }
 
-// TestEveryGeneratorIsInTheTable finds random runs that the soak would miss, and entries that no command could reproduce.
+// TestEveryGeneratorIsInTheTable finds random runs that bypass the generators table, which TestSoak would miss. It also
+// finds entries without a test function, whose failures could not be reproduced.
 func TestEveryGeneratorIsInTheTable(t *testing.T) {
 	files, err := filepath.Glob("*_test.go")
 	if err != nil {

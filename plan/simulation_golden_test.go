@@ -18,8 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// TestRollouts compares the logs of complete rollouts with golden files. The writes are in a fixed order. For
-// each round with writes, the log contains the writes and the resulting groups.
+// TestRollouts plays the scripts in testdata/rollouts and compares their logs with golden files. The writes happen in a
+// fixed order. For each round that writes something, the log shows the writes and the resulting groups.
 func TestRollouts(t *testing.T) {
 	files, err := filepath.Glob("testdata/rollouts/*.script")
 	if err != nil || len(files) == 0 {
@@ -40,7 +40,7 @@ func TestRollouts(t *testing.T) {
 	}
 }
 
-// recorder writes the log of a run.
+// recorder builds a readable log of a run: its steps, the manager's writes and the state of the groups.
 type recorder struct {
 	strings.Builder
 	sim        *simulation
@@ -55,7 +55,7 @@ func recordRun(script []string) string {
 	t := &recorder{sim: sim, startedAt: sim.now, versions: map[string]string{}}
 	fmt.Fprintf(t, "> %s\n", script[0])
 	sim.onWrite = func(a action.Action) {
-		if a.Reason != write.ReasonProgress { // It only repeats the status, which the log does not show either.
+		if a.Reason != write.ReasonProgress { // A progress write only repeats the status, which the log omits too.
 			t.written = append(t.written, a)
 		}
 	}
@@ -75,7 +75,7 @@ func recordRun(script []string) string {
 	return t.String()
 }
 
-// recordRound logs the writes since the last call and the groups.
+// recordRound logs the writes since its last call, and the state of the groups if that has changed.
 func (t *recorder) recordRound() {
 	picture := t.describeGroups()
 	if len(t.written) == 0 && picture == t.groupState {
@@ -92,7 +92,7 @@ func (t *recorder) recordRound() {
 	t.written, t.groupState = nil, picture
 }
 
-// summary combines the writes of one verb, kind and reason in one line.
+// summary returns one log line for each combination of verb, kind and reason among the recorded writes.
 func (t *recorder) summary() []string {
 	byTitle := map[string][]string{}
 	var order []string
@@ -120,7 +120,7 @@ func (t *recorder) name(a action.Action) string {
 	return a.Object.GetName()
 }
 
-// version numbers the revisions in the order in which they appear.
+// version returns a short name (v1, v2, ...) for a revision hash. Revisions are numbered in order of appearance.
 func (t *recorder) version(hash string) string {
 	if t.versions[hash] == "" {
 		t.versions[hash] = fmt.Sprintf("v%d", len(t.versions)+1)

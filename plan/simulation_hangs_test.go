@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// freeze makes the engine of a Pod hang until it restarts. The Pod stays Ready, and its requests are lost.
+// freeze makes a Pod's engine hang until its container restarts. The Pod stays Ready, and its requests are lost. freeze
+// does nothing unless the Pod receives requests from Gangway's own Gateway.
 func (sim *simulation) freeze(pod *corev1.Pod) {
 	g := &sim.gateway
 	if pod == nil || g.report == nil || !sim.getsRequests(pod) || !controlledBy(pod, sim.modelServing().UID) {
@@ -34,7 +35,8 @@ func (sim *simulation) isReplicaFrozen(all []*corev1.Pod, member *corev1.Pod) bo
 	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && unitOf(p) == unitOf(member) })
 }
 
-// hungEngines returns what the data planes report. They check only the Pods to which they send requests.
+// hungEngines returns the keys of the Pods that the proxy Pods report as hung. Proxy Pods only check the Pods to which
+// they send requests.
 func (sim *simulation) hungEngines() (keys []string) {
 	for _, p := range sim.ownedPods() {
 		if sim.isFrozen(p) && sim.getsRequests(p) {
@@ -44,7 +46,8 @@ func (sim *simulation) hungEngines() (keys []string) {
 	return keys
 }
 
-// checkHangs checks that a pass starts recoveries from hangs in no more groups than the budget allows.
+// checkHangs checks that a pass starts to recover hung engines in at most maxUnavailable groups, or in one group if
+// maxUnavailable is 0.
 func (sim *simulation) checkHangs(p *pass) {
 	var groups []string
 	for _, r := range p.plan.Status.Recoveries {

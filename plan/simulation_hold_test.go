@@ -17,9 +17,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// contradict reports enough evidence against the revision that the status asks the Gateway to judge.
+// reportFailingRevision carries out the step "contradict". The Gateway reports that only the new Pods of the revision
+// under analysis fail requests, with enough evidence to hold the rollout.
 func (sim *simulation) contradict() {
-	// The second in which a drain began identifies it. A drain, a hold and a new edit cannot all happen within that second.
+	// A drain is identified by the second in which it began. In reality, a drain, a hold and a new edit cannot all
+	// happen within one second, so advance the clock.
 	beganJustNow := func(p *corev1.Pod) bool {
 		return podreport.DrainKey(p) != "" && sim.drainBegan(p).Equal(sim.timestamp().Time)
 	}
@@ -40,7 +42,7 @@ func (sim *simulation) isHeld() bool {
 	return meta.IsStatusConditionTrue(sim.modelServing().Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
 }
 
-// failsRequests reports whether a pass knows that a Pod's replica or version fails requests.
+// failsRequests reports whether the pass knows that a Pod's role replica or revision fails requests.
 func (p *pass) failsRequests(pod *corev1.Pod) bool {
 	return p.isSuspect(pod) || slices.ContainsFunc(p.plan.Status.JudgedRevisions, func(e workloadv1alpha1.JudgedRevision) bool {
 		selector, err := labels.Parse(e.PodSelector)
@@ -48,8 +50,9 @@ func (p *pass) failsRequests(pod *corev1.Pod) bool {
 	})
 }
 
-// withoutCanceledSteps returns the observed ModelServing without the removals and in-place updates that this pass cancels, as a
-// hold does. Their Pods return to service, so they count as capacity both before and after the pass.
+// withoutCanceledSteps returns the observed ModelServing without the removals and in-place updates that this pass
+// cancels, for example because it holds the rollout. Their Pods return to service, so they count as capacity both
+// before and after the pass.
 func (p *pass) withoutCanceledSteps() *workloadv1alpha1.ModelServing {
 	ms := *p.snapshot.ModelServing
 	ms.Status.Removals = slices.DeleteFunc(slices.Clone(ms.Status.Removals), func(r workloadv1alpha1.RemovalStatus) bool {
@@ -65,10 +68,11 @@ func (p *pass) withoutCanceledSteps() *workloadv1alpha1.ModelServing {
 	return &ms
 }
 
-// The steps of the scripts below, which are separated by semicolons.
+// These script fragments are shared by the tests of held rollouts. Their steps are separated by semicolons.
 const (
 	withSurge = "set SURGE 1; set UNAVAILABLE 0; "
-	// tryVersion ends when the first new replica is Ready, and nextReplica when one more is.
+	// tryVersion starts a rollout and ends when the first new replica is Ready. nextReplica ends when one more new
+	// replica is Ready.
 	tryVersion  = "set image a 2; run-now; "
 	nextReplica = "tick 62s; run-now; "
 	isHeld      = "expect condition 1 RolloutStalled NewRevisionFails; expect condition 1 Ready NewRevisionFails; " +
@@ -77,7 +81,8 @@ const (
 	isNotHeld = "expect condition 0 RolloutStalled NewRevisionFails; "
 )
 
-// versions expects so many Ready Pods with the first image, the second, and so on, and no further Pods with them.
+// versions returns "expect" steps for the Pods of each image. counts[0] is the number of Pods with llm:1, counts[1] the
+// number with llm:2, and so on. All of these Pods must be Ready.
 func versions(counts ...int) (steps string) {
 	for i, n := range counts {
 		steps += fmt.Sprintf("expect ready %[1]d llm:%[2]d; expect pods %[1]d llm:%[2]d; ", n, i+1)
@@ -93,8 +98,8 @@ func playHold(t *testing.T, header, steps string) {
 	}
 }
 
-// Each script runs with four ServingGroups and with four replicas of a role. The simulation checks after each "run" that a
-// further plan would write nothing.
+// Each script runs twice: with four ServingGroups, and with four replicas of one role. Each "run" step continues until
+// further passes write nothing.
 func TestHeldRollouts(t *testing.T) {
 	scripts := map[string]string{
 		"a good version":     withSurge + tryVersion + "run; " + versions(0, 4) + isNotHeld,
@@ -128,7 +133,9 @@ func TestHeldRollouts(t *testing.T) {
 	playWithBothTypes(t, "4", scripts)
 }
 
-// playWithBothTypes runs each script with a number of ServingGroups, and with as many replicas of a role.
+// playWithBothTypes runs each script under both rollout types: with the given number of ServingGroups, and with that
+// many replicas of one role. It replaces placeholders such as SURGE and POD0 with the setting or Pod name for each
+// type.
 func playWithBothTypes(t *testing.T, replicas string, scripts map[string]string) {
 	t.Helper()
 	for header, words := range map[string]*strings.Replacer{
@@ -200,7 +207,8 @@ func TestHoldMeetsOtherFeatures(t *testing.T) {
 	}
 }
 
-// fourGroupsAfter returns a simulation that has taken some steps.
+// fourGroupsAfter returns a simulation of a model with four groups after the given steps, which are separated by
+// semicolons.
 func fourGroupsAfter(t *testing.T, steps string) *simulation {
 	t.Helper()
 	sim := newSimulation(makeModelServing("cluster route=30 minReady=60 replicas=4 roles=a:1:0"))
@@ -235,12 +243,13 @@ func TestFailingPodsProtectNoOldPodFromEviction(t *testing.T) {
 	}
 }
 
-// TestSimulationWithFailingVersions adds evidence at any moment to the clusters of TestSimulationWithOtherServers.
+// TestSimulationWithFailingVersions runs the clusters of TestSimulationWithOtherServers, and lets the Gateway report at
+// random moments that the new revision fails requests.
 func TestSimulationWithFailingVersions(t *testing.T) { runGenerator(t) }
 
 func runWithFailingVersions(g *generator) ([]string, error) {
 	header := g.serversHeader()
-	g.opening = append(g.opening[1:], "gateway") // The first step would add a Gateway that reports nothing.
+	g.opening = append(g.opening[1:], "gateway") // The dropped first step would add a Gateway that sends no reports.
 	next := func(sim *simulation) string {
 		if len(g.opening) == 0 && g.IntN(8) == 0 {
 			return g.Pick("contradict", "contradict", "run-now", "streams 2m")

@@ -8,23 +8,24 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// indexes hold the lookups that the checks repeat between two changes of the cluster. Their results are read-only.
+// indexes caches the lookups that the checks repeat between two changes of the cluster. Callers must not modify the
+// results.
 type indexes struct {
 	pods      index[[]*corev1.Pod]
 	revisions index[map[string]*appsv1.ControllerRevision]
-	// replicas is the result of sortByReplica for sorted.
+	// replicas is the cached result of sortByReplica for the Pods in sorted.
 	replicas map[int]map[string]*roleReplicaPods
 	sorted   []*corev1.Pod
 }
 
-// index is a value that is derived from the objects of one owner in a store.
+// index caches a value that is derived from one owner's objects in a store.
 type index[T any] struct {
 	events int
 	owner  types.UID
 	value  T
 }
 
-// get calls build if the store or the owner has changed.
+// get returns the cached value. It first rebuilds the value if the store or the owner has changed.
 func (x *index[T]) get(s *store, owner types.UID, build func() T) T {
 	if x.events != len(s.events) || x.owner != owner {
 		*x = index[T]{len(s.events), owner, build()}
@@ -32,7 +33,7 @@ func (x *index[T]) get(s *store, owner types.UID, build func() T) T {
 	return x.value
 }
 
-// ownedPods returns the Pods that the ModelServing controls, by name.
+// ownedPods returns the Pods that the ModelServing controls, sorted by name.
 func (sim *simulation) ownedPods() []*corev1.Pod {
 	s, uid := sim.stores[pods], sim.modelServing().UID
 	return sim.indexes.pods.get(s, uid, func() []*corev1.Pod {
@@ -46,7 +47,7 @@ func (sim *simulation) ownedPods() []*corev1.Pod {
 	})
 }
 
-// revision returns the owned ControllerRevision with that hash; nil for none.
+// revision returns the ModelServing's ControllerRevision with the given hash, or nil if there is none.
 func (sim *simulation) revision(hash string) *appsv1.ControllerRevision {
 	s, uid := sim.stores[revisions], sim.modelServing().UID
 	return sim.indexes.revisions.get(s, uid, func() map[string]*appsv1.ControllerRevision {
@@ -60,12 +61,13 @@ func (sim *simulation) revision(hash string) *appsv1.ControllerRevision {
 	})[hash]
 }
 
-// podsByReplica returns the existing Pods by group and role replica.
+// podsByReplica returns the ModelServing's Pods by group ordinal and role replica ID.
 func (sim *simulation) podsByReplica() map[int]map[string]*roleReplicaPods {
 	return sim.byReplica(sim.ownedPods())
 }
 
-// byReplica is sortByReplica for stored Pods, which never change.
+// byReplica returns the given Pods by group ordinal and role replica ID. It caches the last result by pointer, which is
+// safe because stored Pods never change.
 func (sim *simulation) byReplica(all []*corev1.Pod) map[int]map[string]*roleReplicaPods {
 	x := &sim.indexes
 	if !slices.Equal(x.sorted, all) {

@@ -15,8 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// As on a real node, a Pod stays Ready for a while after its image has changed. The kubelet then kills the container, and
-// counts a restart only if it can pull the new image.
+// This file simulates and checks in-place updates. As on a real node, a Pod stays Ready for a while after its image has
+// changed. The kubelet then kills the container, and counts a restart only if it can pull the new image.
 
 const exitKilled = 137
 
@@ -40,7 +40,7 @@ func hasCrashed(c corev1.ContainerStatus) bool {
 	return c.RestartCount > 0 && c.LastTerminationState.Terminated.ExitCode != exitKilled
 }
 
-// updateOf returns the in-place update of a Pod's role replica; nil for none.
+// updateOf returns the in-place update that the status lists for a Pod's role replica, or nil if there is none.
 func updateOf(st *workloadv1alpha1.ModelServingStatus, p *corev1.Pod) *workloadv1alpha1.InPlaceUpdateStatus {
 	for i, u := range st.InPlaceUpdates {
 		if u.Group == originalLabel(p, names.LabelGroup) && slices.Contains(u.RoleIDs, originalLabel(p, names.LabelRoleID)) {
@@ -55,12 +55,13 @@ func awaitsImages(st *workloadv1alpha1.ModelServingStatus, p *corev1.Pod) bool {
 	return u != nil && !strings.Contains(p.Annotations[names.AnnotationInPlaceUpdate], hashOf(u.Revision))
 }
 
-// isStopping reports whether a status says that Gangway will delete a Pod or change its images.
+// isStopping reports whether, according to a status, Gangway is going to delete a Pod or change its images.
 func isStopping(st *workloadv1alpha1.ModelServingStatus, p *corev1.Pod) bool {
 	return isRemoving(st, p) || awaitsImages(st, p)
 }
 
-// changeImages checks an in-place update of a Pod, and returns the Pod with its new origin.
+// changeImages checks the invariants for an in-place update of a Pod. It returns a copy of the updated Pod for which
+// originalLabel returns the new revision and role template hash.
 func (sim *simulation) changeImages(old, updated *corev1.Pod) *corev1.Pod {
 	ms, pod := sim.manager.pass.observed, updated.DeepCopy()
 	hash, role := pod.Labels[names.LabelRevision], pod.Labels[names.LabelRoleTemplateHash]
@@ -85,7 +86,7 @@ func (sim *simulation) changeImages(old, updated *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
-// recordUpdates checks the in-place updates that a pass starts, and counts those that time out as failures.
+// recordUpdates checks the in-place updates that a pass starts, and records updates that have timed out as failures.
 func (sim *simulation) recordUpdates(p *pass) {
 	ms := p.snapshot.ModelServing
 	for _, pod := range p.snapshot.Pods {
@@ -110,11 +111,12 @@ func (sim *simulation) recordUpdates(p *pass) {
 	}
 }
 
-// checkContent checks that a Pod is as if it had been created from the revision in its label.
+// checkContent checks that a Pod has the same image and environment as a Pod that is newly created from the same
+// revision.
 func (sim *simulation) checkContent(p *corev1.Pod) {
 	t, _ := sim.template(originalLabel(p, names.LabelRevision))
 	g, role, replica, index, _ := names.ParsePod(modelServingName, p.Name)
-	// The variable of prefillDecode is not part of the revision.
+	// The environment variable that prefillDecode adds is not part of the revision, so leave it out on both sides.
 	ms := sim.modelServing().DeepCopy()
 	ms.Spec.GatewayRef = nil
 	want := children.Pod(ms, t.Template, "", children.PodID{Group: g, Role: role, Replica: replica, Index: index}).Spec.Containers[0]
@@ -125,7 +127,8 @@ func (sim *simulation) checkContent(p *corev1.Pod) {
 	}
 }
 
-// abandonsUpdate reports whether a group was being updated in place to another revision when its removal was decided.
+// abandonsUpdate reports whether, when its removal was decided, a group was being updated in place to a revision other
+// than the update revision.
 func (d decision) abandonsUpdate(group string) bool {
 	return slices.ContainsFunc(d.snapshot.ModelServing.Status.InPlaceUpdates, func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
 		return u.Group == group && u.Revision != d.update

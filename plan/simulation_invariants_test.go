@@ -15,11 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// availability is what a pass observes as available: groups, and role replicas as "group/id".
+// availability is the set of groups and role replicas that a pass observes as available. A group's key is its name, and
+// a role replica's key is "group/id".
 type availability map[string]bool
 
-// observeAvailability evaluates a snapshot as updateRecords evaluates the cluster. A rollout can delete
-// what its pass observes as unavailable, even if that has become available since.
+// observeAvailability determines what is available in a pass's snapshot, by the rules that updateRecords applies to the
+// live cluster. A rollout may delete what its pass observed as unavailable, even if that has become available since.
 func (sim *simulation) observeAvailability(p *pass) availability {
 	seen := availability{}
 	for g, replicas := range sim.byReplica(p.snapshot.Pods) {
@@ -37,8 +38,8 @@ func (sim *simulation) observeAvailability(p *pass) availability {
 	return seen
 }
 
-// isRemoved reports whether the status contains the removal of a role replica, which is then no longer
-// available.
+// isRemoved reports whether the status lists a role replica for removal or for a pending in-place update. Such a
+// replica no longer counts as available.
 func isRemoved(ms *workloadv1alpha1.ModelServing, group, id string, r *roleReplicaPods) bool {
 	for _, rm := range ms.Status.Removals {
 		if rm.Group != group || (rm.RoleID != "" && rm.RoleID != id) {
@@ -53,7 +54,8 @@ func isRemoved(ms *workloadv1alpha1.ModelServing, group, id string, r *roleRepli
 	return slices.ContainsFunc(r.pods, func(p *corev1.Pod) bool { return awaitsImages(&ms.Status, p) })
 }
 
-// budget returns the limits of a spec. partition is 0 for a percentage, which checkSpread checks.
+// budget returns a spec's number of groups and its rollout limits for groups. If the partition is a percentage, budget
+// returns 0 for it, and checkSpread checks it instead.
 func budget(spec *workloadv1alpha1.ModelServingSpec) (replicas, partition, maxUnavailable int) {
 	replicas = int(ptr.Deref(spec.Replicas, 1))
 	maxUnavailable = 1
@@ -62,7 +64,7 @@ func budget(spec *workloadv1alpha1.ModelServingSpec) (replicas, partition, maxUn
 		surge := scaled(c.MaxSurge, replicas, true, 0)
 		partition = protectedOrdinals(c.Partition)
 		maxUnavailable = scaled(c.MaxUnavailable, replicas, false, 1)
-		if surge == 0 || byRole(spec) { // A rollout of roles ignores the surge of groups.
+		if surge == 0 || byRole(spec) { // RoleRollingUpdate ignores the maxSurge of groups.
 			maxUnavailable = max(1, maxUnavailable)
 		}
 	}
@@ -80,7 +82,7 @@ func scaled(v *intstr.IntOrString, of int, up bool, def int) int {
 	return n
 }
 
-// podsWanted returns how many role replicas the spec wants in each group.
+// roleReplicasPerGroup returns how many role replicas the spec wants in each group, summed over all roles.
 func podsWanted(spec *workloadv1alpha1.ModelServingSpec) int {
 	n := 0
 	for i := range spec.Template.Roles {
@@ -97,15 +99,16 @@ func isPaused(spec *workloadv1alpha1.ModelServingSpec) bool {
 	return spec.RolloutStrategy != nil && spec.RolloutStrategy.Paused
 }
 
-// decision is the reason and the context of a removal in the status.
+// decision records why a pass decided to remove a group or role replica, and what that pass knew. A later pass may
+// delete the Pods, so the checks of a deletion use the decision to see the state at that time.
 type decision struct {
 	reason       string
 	spec         *workloadv1alpha1.ModelServingSpec
 	availability availability
-	// update is the name of the update revision at that time.
+	// update is the name of the update revision at the time of the decision.
 	update   string
 	snapshot *state.Snapshot
-	// planned is the status of that pass.
+	// planned is the status that the deciding pass planned.
 	planned *workloadv1alpha1.ModelServingStatus
 	pass    *pass
 }
@@ -114,15 +117,16 @@ func (p *pass) newDecision(why string) decision {
 	return decision{why, &p.snapshot.ModelServing.Spec, p.availability, p.plan.Status.UpdateRevision, &p.snapshot, &p.plan.Status, p}
 }
 
-// isRepair reports whether a rollout decided to delete a Pod while the model was down. If the group got requests, it
-// drains, and may start to serve in the meantime.
+// isRepair reports whether a rollout decided to delete a Pod while no group was serving, although the Pod's group was
+// receiving requests. Such a group has to drain first, and may start to serve in the meantime.
 func (sim *simulation) isRepair(d decision, pod *corev1.Pod) bool {
 	ms := d.snapshot.ModelServing
 	gotRequests := slices.ContainsFunc(d.snapshot.Pods, func(p *corev1.Pod) bool { return groupOf(p) == groupOf(pod) && isFront(ms, p) && isReady(p) })
 	return gotRequests && len(sim.capacityOf(ms, d.snapshot.Pods, func(p *corev1.Pod) bool { return isRemoving(&ms.Status, p) }).serving) == 0
 }
 
-// recordRemovals records the removals of a plan when its status is written. A later pass may finish them.
+// recordRemovals records the decision behind each removal when a pass writes its status, because a later pass may
+// finish the removal.
 func (sim *simulation) recordRemovals(p *pass, removals []workloadv1alpha1.RemovalStatus) {
 	old := sim.decisions
 	sim.decisions = map[string]decision{}
@@ -135,7 +139,8 @@ func (sim *simulation) recordRemovals(p *pass, removals []workloadv1alpha1.Remov
 		sim.decisions[key] = d
 	}
 	for _, open := range p.plan.Status.OpenRequests {
-		// A group that is taken back after a scale-down keeps its gang, and is completed in it.
+		// If a scale-down of a group is canceled, the group keeps its PodGroup, and its missing Pods rejoin that
+		// PodGroup.
 		if _, goes := sim.decisions[open.Group+"/"]; !goes && old[open.Group+"/"].reason == "ScaleDown" {
 			g, _ := names.GroupOrdinal(modelServingName, open.Group)
 			sim.groups[g].lastPodGroup = ""
@@ -143,7 +148,8 @@ func (sim *simulation) recordRemovals(p *pass, removals []workloadv1alpha1.Remov
 	}
 }
 
-// decisionFor returns the decision behind the deletion of a Pod, of this pass or of an earlier one.
+// decisionFor returns the decision behind a Pod's deletion, which this pass or an earlier pass made. It returns false
+// if the status lists the removal, but no decision was recorded for it.
 func (sim *simulation) decisionFor(a action.Action, pod *corev1.Pod) (decision, bool) {
 	p := sim.manager.pass
 	d := p.newDecision(a.Reason)
@@ -159,13 +165,13 @@ func (sim *simulation) decisionFor(a action.Action, pod *corev1.Pod) (decision, 
 	return d, false
 }
 
-// checkDelete checks a deletion against the state of the cluster just before it.
+// checkDelete checks the manager's deletion of an object against the state of the cluster just before the deletion.
 func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 	switch k {
 	case podGroups:
 		g, ok := names.GroupOrdinal(modelServingName, o.GetName())
 		if _, partition, _ := budget(&sim.manager.pass.snapshot.ModelServing.Spec); ok && a.Reason == "Rollout" && g >= partition && sim.groups[g] != nil {
-			sim.groups[g].revision = "" // Only the PodGroup is left of it; the next one may have another revision.
+			sim.groups[g].revision = "" // Only the PodGroup is left, so the next group may have another revision.
 		}
 		for _, p := range sim.ownedPods() {
 			if originalLabel(p, names.LabelGroup) == o.GetName() && p.DeletionTimestamp == nil && sim.gangWanted() {
@@ -184,7 +190,7 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 		}
 		if acc := sim.groups[groupOf(pod)]; acc.replicas[id] != nil {
 			acc.wasUnavailable = !d.availability[group]
-			// A frozen engine is Ready, but its loss is a fault, like a crash.
+			// A Pod with a hung engine is Ready, but losing it counts as a failure, like a crash.
 			hangs := sim.isReplicaFrozen(d.snapshot.Pods, pod)
 			acc.replicas[id].wasUnavailable = !d.availability[group+"/"+id] || hangs
 			acc.replicas[id].strandedBy = nil
@@ -193,10 +199,11 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 			}
 		}
 		if _, partition, _ := budget(d.spec); d.reason == "ScaleDown" || d.reason == "Quota" || (d.reason == "Rollout" && groupOf(pod) >= partition) {
-			// The next Pods of the group may have another revision.
+			// The group's next Pods may have another revision.
 			sim.groups[groupOf(pod)].revision = ""
 		}
-		// A Workload does not record the revision, and a withheld group loses its PodGroup. Both come back with the current revision.
+		// A Kueue Workload does not record the revision, and a withheld group loses its PodGroup. In both cases, the
+		// group comes back with the current revision.
 		hasCurrent := originalLabel(pod, names.LabelRevision) == hashOf(d.planned.CurrentRevision)
 		if (d.reason == "Regroup" || d.reason == "MakeRoom") && isGated(pod) || d.reason == "Withheld" && hasCurrent {
 			sim.groups[groupOf(pod)].revisionUnknown = true
@@ -216,7 +223,7 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 		finish := isRemoving(&sim.manager.pass.snapshot.ModelServing.Status, pod)
 		ok = ok && d.reason == "Rollout"
 		switch {
-		case !ok, isRemoving(&d.snapshot.ModelServing.Status, pod): // It was on its way out before the decision.
+		case !ok, isRemoving(&d.snapshot.ModelServing.Status, pod): // The Pod was already being removed before the decision.
 		case isPaused(d.spec):
 			sim.violate("the rollout deletes Pod %s, though it is paused", pod.Name)
 		case !byRole(d.spec) && !exceptAbandonedUpdate.Applies(d.abandonsUpdate(group)) && !sim.isOutdated(groupOf(pod), d.update):
@@ -227,11 +234,11 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 	}
 }
 
-// checkRolloutStep checks that a rollout's deletion respects the partition and maxUnavailable. finish is true if an earlier pass
-// decided it.
+// checkRolloutStep checks that a rollout respects the partition and maxUnavailable when it deletes a Pod. finish is
+// true if an earlier pass decided on the deletion.
 func (sim *simulation) checkRolloutStep(d decision, pod *corev1.Pod, a action.Action, finish bool) {
 	if awaitsImages(&d.snapshot.ModelServing.Status, pod) {
-		return // It is already draining, and recordUpdates has checked that step.
+		return // The Pod is already draining for an in-place update, which recordUpdates has checked.
 	}
 	if exceptLimitsChanged.Applies(finish && sim.hasOtherLimits(d, pod)) {
 		return
@@ -251,7 +258,7 @@ func (sim *simulation) checkRolloutStep(d decision, pod *corev1.Pod, a action.Ac
 	}
 }
 
-// checkPartition checks that a rollout stops no available unit below the partition.
+// checkPartition checks that a rollout does not stop an available group or role replica below the partition.
 func (sim *simulation) checkPartition(d decision, pod *corev1.Pod) {
 	a, id := sim.groups[groupOf(pod)], originalLabel(pod, names.LabelRoleID)
 	if _, partition, _ := budget(d.spec); !byRole(d.spec) && a.available && sim.groupPosition(pod) < partition {
@@ -265,8 +272,8 @@ func (sim *simulation) checkPartition(d decision, pod *corev1.Pod) {
 	}
 }
 
-// isOutdated reports whether the group has a Pod of another revision, or appears to: the planner cannot know
-// the revision if another client has changed that label of all Pods.
+// isOutdated reports whether a group has a Pod whose revision is not update, or appears to have one. The planner cannot
+// know the revision if another client has changed the revision label on all of the group's Pods.
 func (sim *simulation) isOutdated(g int, update string) bool {
 	return slices.ContainsFunc(sim.ownedPods(), func(p *corev1.Pod) bool {
 		return groupOf(p) == g && originalLabel(p, names.LabelRevision) != hashOf(update)
@@ -275,7 +282,7 @@ func (sim *simulation) isOutdated(g int, update string) bool {
 	})
 }
 
-// isGroupRemoved reports whether the status contains the removal of a Pod's whole group.
+// isGroupRemoved reports whether the status lists a Pod's entire group for removal.
 func (sim *simulation) isGroupRemoved(group string, pod *corev1.Pod) bool {
 	return slices.ContainsFunc(sim.modelServing().Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		return r.Group == group && r.RoleID == "" && !pod.CreationTimestamp.After(r.CreatedUntil.Time)
@@ -303,13 +310,13 @@ func (sim *simulation) checkCreatePodGroup(pg action.Object) {
 	}
 }
 
-// checkGroupBudget checks that the deletion of a group leaves as many available groups as the spec demands.
+// checkGroupBudget checks that a rollout's deletion of a group leaves at least replicas - maxUnavailable groups.
 func (sim *simulation) checkGroupBudget(d decision, pod *corev1.Pod) {
 	g := groupOf(pod)
 	servesWithout := func(gone func(*corev1.Pod) bool) bool {
 		return sim.capacityOf(sim.modelServing(), sim.ownedPods(), gone).serving[g] != ""
 	}
-	// A role that is scaled up from 0 is not in the baseline, yet the group does not serve without it.
+	// A role that is scaled up from 0 is not in the group's baseline, but the group does not serve without it.
 	if a := sim.groups[g]; a == nil || !a.available || !servesWithout(noPod) {
 		return
 	}
@@ -318,7 +325,7 @@ func (sim *simulation) checkGroupBudget(d decision, pod *corev1.Pod) {
 	}
 	left, serving, seen := 0, sim.liveCapacity().serving, sim.capacityOf(d.snapshot.ModelServing, d.snapshot.Pods, noPod).serving
 	for other, oa := range sim.groups {
-		// Before the failure, a group without a baseline may have been available while it was scaled down.
+		// A failed group without a baseline may have been available before the failure, while it was scaled down.
 		hasFault := oa.cause == "fault" || oa.failed && oa.baseline == nil
 		switch {
 		case other == g:
@@ -358,7 +365,8 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 		case other == id || of != role:
 		case ra.available, exceptUnseenFault.Applies(ra.cause == "fault" && (wasSeen || ra.lostAt >= d.pass.version)):
 			left++
-		// A replica can drain for so long that a later step strands the others. That step is checked against the budget for groups.
+		// A replica can drain for so long that a later rollout step leaves the other replicas without partners. That
+		// step is checked against the budget for groups.
 		case exceptStrandedLater.Applies(ra.strandedBy != nil && ra.strandedBy != d.pass && wasSeen):
 			left++
 		}
@@ -373,7 +381,7 @@ func isOverQuota(st *workloadv1alpha1.ModelServingStatus) bool {
 	return slices.ContainsFunc(st.Conditions, func(c metav1.Condition) bool { return c.Reason == workloadv1alpha1.ReasonQuotaExceeded })
 }
 
-// checkCreatePod checks a creation against the state of the cluster just before it.
+// checkCreatePod checks the manager's creation of a Pod against the state of the cluster just before the creation.
 func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	group, g := originalLabel(pod, names.LabelGroup), groupOf(pod)
 	if !slices.ContainsFunc(sim.ownedPods(), func(p *corev1.Pod) bool { return unitOf(p) == unitOf(pod) }) {
@@ -411,7 +419,7 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	}
 	rev := originalLabel(pod, names.LabelRevision)
 	_, partition, _ := budget(spec)
-	// A replacement can reuse the name of an earlier group, but gets the revision of the group that it replaces.
+	// A replacement group can reuse the name of an earlier group, but gets the revision of the group that it replaces.
 	isReplacement := slices.ContainsFunc(sim.manager.pass.plan.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		return s.Group == group && s.Node != ""
 	})

@@ -12,7 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
 
-// TestSimulationWithKueue adds Kueue's steps to the ones that TestSimulation generates.
+// TestSimulationWithKueue runs the random steps of TestSimulation on a model that Kueue manages, mixed with Kueue's own
+// steps.
 func TestSimulationWithKueue(t *testing.T) { runGenerator(t) }
 
 const (
@@ -28,7 +29,8 @@ func (g *generator) kueueHeader() string {
 	return "cluster volcano=none scheduler=default-scheduler " + g.Spec() + g.Pick("", "", "", " route=30", " minReady=20")
 }
 
-// kueueOptions leaves half of the clusters with Kueue's default configuration.
+// kueueOptions returns random "kueue configure" steps. Half of the clusters get no steps and keep Kueue's default
+// configuration.
 func (g *generator) kueueOptions() (steps []string) {
 	for range g.IntN(2) * (1 + g.IntN(3)) {
 		steps = append(steps, "kueue configure "+g.Pick("StrictFIFO", "timestamp=Creation", "recoveryTimeout=0", "backoffLimitCount=0", "backoffLimitCount=1", "topology"))
@@ -87,14 +89,14 @@ func (g *generator) stepWithKueue(sim *simulation, next func(*simulation) string
 		return "stick " + all[g.IntN(len(all))].Name
 	}
 	line := next(sim)
-	// These steps need Volcano, or replace the model.
+	// These steps need Volcano or replace the ModelServing, so restart the manager instead.
 	if slices.Contains([]string{"volcano", "annotate", "recreate"}, strings.Fields(line)[0]) {
 		return "crash"
 	}
 	return line
 }
 
-// kueueWork draws something that Kueue, the garbage collector or the cache of Workloads would do sooner or later.
+// kueueWork returns a random step that Kueue, the garbage collector or the Workload cache would take sooner or later.
 func (g *generator) kueueWork(sim *simulation) string {
 	if g.IntN(2) == 0 {
 		return "kueue reconcile " + g.podGroupName(sim)
@@ -109,10 +111,12 @@ func (g *generator) podGroupName(sim *simulation) string {
 	return "none"
 }
 
-// TestKueueKeepsQuota gives a model a random history, and then disturbs it in one way whose outcome is known.
+// TestKueueKeepsQuota gives a model a random history, and then applies one disturbance whose outcome is known: a queue
+// change, preemptions, Pod failures or the loss of a node.
 func TestKueueKeepsQuota(t *testing.T) { runGenerator(t) }
 
-// quietCluster is a cluster whose spec no longer changes.
+// quietCluster is a scripted cluster for Kueue scenarios in which only the scenario edits the spec, and the random
+// steps do not.
 type quietCluster struct {
 	*scriptedCluster
 	g *generator
@@ -148,7 +152,8 @@ func runKeepingQuota(g *generator) ([]string, error) {
 	return c.script, err
 }
 
-// interleave lets all controllers work in a random order, with failed writes and restarts, and sometimes takes a disturbing step.
+// interleave takes 80 random steps in which the controllers work in any order, with failed writes and restarts.
+// Occasionally it takes the step that disturb returns.
 func (c quietCluster) interleave(disturb func() string) {
 	for range 80 {
 		switch n := c.g.IntN(100); {
@@ -169,7 +174,7 @@ func (c quietCluster) interleave(disturb func() string) {
 	c.do("kueue up")
 }
 
-// changeQueue checks that neither kueue.enabled nor the queue label deletes a running Pod.
+// changeQueue checks that running Pods are not deleted when kueue.enabled is turned on or the queue label changes.
 func (c quietCluster) changeQueue() {
 	before := c.ownedPods()
 	if !c.kueue.isEnabled {
@@ -183,8 +188,9 @@ func (c quietCluster) changeQueue() {
 	}
 }
 
-// preempt checks that the manager creates the evicted Pods again and then leaves them alone. A Pod is created a second time if its
-// replica has to move into the main Workload. The back-off is covered by checkStatus.
+// preempt lets Jobs preempt the model's Workloads, and checks that the manager recreates the evicted Pods and then
+// leaves them alone. A Pod is created a second time if its replica has to move into the main Workload. checkStatus
+// covers the backoff.
 func (c quietCluster) preempt() {
 	created := map[string]int{}
 	c.onWrite = func(a action.Action) {
@@ -206,7 +212,8 @@ func (c quietCluster) preempt() {
 	}
 }
 
-// recoverBesideJob checks that a model keeps all of its quota through any failure of its Pods, and the loss of a node.
+// recoverBesideJob checks that a model keeps all of its quota while Jobs wait for that quota and the model's Pods fail.
+// If losesNode is true, the model also loses a node.
 func (c quietCluster) recoverBesideJob(losesNode bool) {
 	wanted := len(c.ownedPods())
 	c.do("kueue job", "kueue schedule")
@@ -263,7 +270,7 @@ func runRequeues(g *generator) ([]string, error) {
 		c.do("run-now")
 		c.checkNoInheritedBackoff()
 		c.do("run", "expect pods 0 broken")
-		// Another role can have timed out by itself, for example if it was still loading at a tick.
+		// Another role may have timed out on its own, for example if it was still loading during a "tick" step.
 		for _, role := range c.modelServing().Spec.Template.Roles {
 			c.do("set image "+role.Name+" fixed", "run")
 		}

@@ -12,17 +12,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file checks that Kueue's backoffs and deactivations apply to the version that caused them, and only to that version.
+// This file checks that Kueue's backoffs and deactivations apply to the version that caused them, and only to that
+// version. A Workload in either state is "held back". A version is a role together with its template hash.
 
 const versionsAnnotation = "gangway.dev/role-templates"
 
-// holdHistory records why Workloads were held back. Its maps are keyed by a Workload's UID.
+// holdHistory records why Kueue held Workloads back (put them in a backoff or deactivated them). Its maps are keyed by
+// Workload UID.
 type holdHistory struct {
-	// timed are the versions that have run since the timer started. blamed are the versions that ran before any of the timeouts.
+	// timed contains the role versions that have run since the Workload's PodsReady timer started. blamed contains the
+	// versions that were in timed at any of the Workload's timeouts.
 	timed, blamed map[types.UID]map[string]bool
-	// deleted are the Workloads that the manager has deleted although it saw that they were held back.
+	// deleted contains the Workloads that the manager deleted although it saw that they were held back.
 	deleted map[types.UID]deletedHold
-	// edits is the result of countEdits when the Workload was created.
+	// edits is the number of edits to the model (see countEdits) at the time when the Workload was created.
 	edits        map[types.UID]int64
 	queueChanges int64
 }
@@ -30,7 +33,7 @@ type holdHistory struct {
 type deletedHold struct {
 	name     string
 	founders []*corev1.Pod
-	// until is zero for a deactivated Workload.
+	// until is the end of the backoff. It is zero for a deactivated Workload.
 	until time.Time
 }
 
@@ -45,7 +48,8 @@ func roleVersionOf(p *corev1.Pod) string {
 	return originalLabel(p, names.LabelRole) + "=" + originalLabel(p, names.LabelRoleTemplateHash)
 }
 
-// recordTimer ignores terminating Pods, because the timer starts when a rollout stops the Pods of a version that works.
+// recordTimer records the role versions that run in a Workload while its PodsReady timer is running. It ignores
+// terminating Pods, because the timer starts when a rollout stops the Pods of a working version.
 func (sim *simulation) recordTimer(w *kueue.Workload, isRunning bool) {
 	timed := sim.kueue.history.holds.timed
 	if !isRunning || timed[w.UID] == nil {
@@ -82,7 +86,7 @@ func (sim *simulation) checkNoInheritedBackoff() {
 	}
 }
 
-// hasVersions reports whether each version has a Pod.
+// hasVersions reports whether each of the given role versions has a Pod in all.
 func hasVersions(all []*corev1.Pod, versions map[string]bool) bool {
 	missing := maps.Clone(versions)
 	for _, p := range all {
@@ -91,7 +95,8 @@ func hasVersions(all []*corev1.Pod, versions map[string]bool) bool {
 	return len(missing) == 0
 }
 
-// recordDeletedHold records the deletion of a Workload that is held back. w must be the version that the manager has seen.
+// recordDeletedHold records that the manager has deleted a Workload that Kueue was holding back. w must be the Workload
+// as the manager saw it.
 func (sim *simulation) recordDeletedHold(w *kueue.Workload) {
 	h := &sim.kueue.history
 	blocksQuota := isActive(w) && holdsQuota(w) && w.Annotations[versionsAnnotation] != "changed"

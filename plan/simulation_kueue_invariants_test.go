@@ -20,15 +20,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// kueueHistory is what the invariants for Kueue need to remember.
+// kueueHistory holds the history that the invariants for Kueue depend on.
 type kueueHistory struct {
-	// required has the Pods that were created in a group without quota or running Pods, with the replicas that each role needed.
+	// required has an entry for each Pod that was created in a group without quota or running Pods. The entry is the
+	// number of replicas of each role that had to start together with the Pod.
 	required map[types.UID]map[string]int
-	// founders are the Pods from which Kueue has created each Workload.
+	// founders maps a Workload's UID to the Pods from which Kueue created the Workload.
 	founders map[types.UID][]*corev1.Pod
-	// latecomers are the Pods that were created while a leftover Workload had their group's name; see isLeftover.
+	// latecomers is true for the Pods that were created while a leftover Workload had their Pod group's name (see
+	// isLeftover).
 	latecomers map[types.UID]bool
-	// evictedPods are the Pods that an eviction has deleted. unrecorded has those that the status may still count.
+	// evictedPods contains the Pods that Kueue deleted in an eviction. unrecorded contains the evicted Pods that the
+	// status may still count.
 	evictedPods map[types.UID]bool
 	unrecorded  []*corev1.Pod
 	holds       holdHistory
@@ -41,7 +44,7 @@ func newKueueHistory() kueueHistory {
 	}
 }
 
-// workloads returns the Workloads that a pass has seen.
+// workloads returns the Kueue Workloads in the pass's snapshot.
 func (p *pass) workloads() (all []*kueue.Workload) {
 	for _, o := range schedulers.Of(gang.Support(p.snapshot.Gang)).Others {
 		all = append(all, o.(*kueue.Workload))
@@ -73,7 +76,8 @@ func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
 	}
 }
 
-// recordResubmission notes that a pass has kept a Pod in its Pod group, although the spec may now require fewer replicas.
+// recordResubmission recomputes the replicas that must start together with a Pod when a pass updates the Pod. The Pod
+// stays in its Pod group, but the spec may require fewer replicas than when the Pod was created.
 func (sim *simulation) recordResubmission(pod *corev1.Pod) {
 	if _, wasEmpty := sim.kueue.history.required[pod.UID]; wasEmpty {
 		sim.kueue.history.required[pod.UID] = sim.requiredReplicas(sim.manager.pass, pod)
@@ -91,12 +95,12 @@ func (sim *simulation) requiredReplicas(p *pass, pod *corev1.Pod) map[string]int
 		}
 		n := revision.RoleReplicas(ms, t.Template, role.Name)
 		if originalLabel(pod, names.LabelRevision) != hashOf(p.plan.Status.UpdateRevision) {
-			n = min(n, int(*role.Replicas)) // A group that is due for the rollout is not scaled up.
+			n = min(n, int(*role.Replicas)) // A group that is waiting for the rollout is not scaled up.
 		}
 		if policy := ms.Spec.Template.GangPolicy; policy != nil {
 			n = min(n, int(policy.MinRoleReplicas[role.Name]))
 		}
-		// A group that has never had all of its replicas comes back with as many as it had.
+		// A group that has never had all of its replicas comes back with as many replicas as it had.
 		for _, g := range p.plan.Status.Groups {
 			if had, isLimited := g.MinRoleReplicas[role.Name]; isLimited && g.Name == originalLabel(pod, names.LabelGroup) {
 				n = min(n, int(had))
@@ -107,8 +111,9 @@ func (sim *simulation) requiredReplicas(p *pass, pod *corev1.Pod) map[string]int
 	return required
 }
 
-// checkQueuedTogether checks that a new Workload has all required replicas if its group had nothing else. The spec can change while
-// the Pods are created, so it is enough to satisfy the spec that one of them was created for.
+// checkQueuedTogether checks that a new Workload contains all required role replicas if its group had neither quota nor
+// running Pods. The spec can change while the Pods are being created, so it is enough to satisfy the spec for which any
+// one of the Pods was created.
 func (sim *simulation) checkQueuedTogether(members []*corev1.Pod) {
 	has := map[string]int{}
 	for _, p := range members {
@@ -127,7 +132,8 @@ func (sim *simulation) checkQueuedTogether(members []*corev1.Pod) {
 	sim.violate("queued apart: Workload %s has the replicas %v, but its group requires %s", members[0].Labels[kueueGroupLabel], has, lacking)
 }
 
-// checkReleasedPlaces checks that the manager leaves a Workload enough places for its admitted Pods. places is nil for a deletion.
+// checkPodSetSizes checks that the manager does not shrink a Workload's PodSets below the number of its admitted Pods.
+// podSetCounts contains the new size of each PodSet, and is nil if the Workload is deleted.
 func (sim *simulation) checkReleasedPlaces(w *kueue.Workload, places map[string]int) {
 	started := slices.DeleteFunc(sim.membersOf(w.Name), isGated)
 	for set, n := range podSetsOf(started) {
@@ -137,10 +143,11 @@ func (sim *simulation) checkReleasedPlaces(w *kueue.Workload, places map[string]
 	}
 }
 
-// isAdopted reports whether the manager has ever written to a Workload.
+// isAdopted reports whether the manager has ever written to a Workload, which then has the ModelServing's label.
 func isAdopted(w *kueue.Workload) bool { return w != nil && w.Labels[names.LabelModelServing] != "" }
 
-// isLeftover reports whether a Workload was made for earlier Pods that were gone before the manager could adopt it.
+// isLeftover reports whether a Workload was created for earlier Pods, at least one of which was gone before the manager
+// could adopt the Workload.
 func (sim *simulation) isLeftover(w *kueue.Workload) bool {
 	return w != nil && !isAdopted(w) && slices.ContainsFunc(sim.kueue.history.founders[w.UID], func(p *corev1.Pod) bool {
 		return sim.pod(p.Name) == nil || sim.pod(p.Name).UID != p.UID
@@ -154,7 +161,9 @@ func (sim *simulation) checkMismatch(w *kueue.Workload, members []*corev1.Pod) {
 	}
 }
 
-// recordDeletionByKueue records no failure for an eviction, so checkRecoveries and checkStatus reject a recovery from one.
+// recordDeletionByKueue records that Kueue deletes a Pod. mistake is empty for an eviction, which is not recorded as a
+// failure, so that checkRecoveries and checkStatus reject a recovery from it. Any other deletion is a violation, unless
+// a leftover Workload caused it.
 func (sim *simulation) recordDeletionByKueue(pod *corev1.Pod, fault string) {
 	h := &sim.kueue.history
 	switch {
@@ -169,7 +178,8 @@ func (sim *simulation) recordDeletionByKueue(pod *corev1.Pod, fault string) {
 	}
 }
 
-// observeEvictions treats an evicted Pod as a failure if a pass can see only that it is gone. The planner ignores a stuck Pod.
+// observeEvictions records an evicted Pod as a failure if the pass can see only that the Pod is gone, and not that
+// Kueue evicted it. A stuck Pod counts as gone, because the planner ignores it.
 func (sim *simulation) observeEvictions(p *pass) {
 	for _, pod := range sim.kueue.history.unrecorded {
 		isGone := !slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool { return other.UID == pod.UID && !sim.isOverdue(other) })
@@ -183,7 +193,8 @@ func (sim *simulation) observeEvictions(p *pass) {
 	}
 }
 
-// acknowledgeEvictions notes which evicted Pods the status of a finished pass no longer counts.
+// acknowledgeEvictions runs at the end of a pass, and removes the evicted Pods that the status no longer counts from
+// kueueHistory.unrecorded.
 func (sim *simulation) acknowledgeEvictions(p *pass) {
 	h := &sim.kueue.history
 	h.unrecorded = slices.DeleteFunc(h.unrecorded, func(pod *corev1.Pod) bool {
@@ -192,7 +203,8 @@ func (sim *simulation) acknowledgeEvictions(p *pass) {
 	})
 }
 
-// runUnderKueue runs the cluster with the quota that it has, checks the result, and then raises the quota so that all Pods fit.
+// runUnderKueue runs the cluster under its current Kueue quota, checks the result, and then raises the quota so that
+// all Pods fit. It does nothing if Kueue is not enabled.
 func (sim *simulation) runUnderKueue() {
 	if !sim.kueue.isEnabled {
 		return
@@ -228,13 +240,14 @@ func (sim *simulation) checkEvictionsFinish() {
 			return
 		}
 		sim.syncCaches()
-		sim.manager.trigger() // The manager retries with a back-off.
+		sim.manager.trigger() // The real manager retries with a backoff.
 		sim.finishPass()
 		sim.runKueue()
 	}
 }
 
-// checkKueueAtRest checks that the model holds exactly the quota that it uses, and that all other Pods are waiting for more.
+// checkKueueAtRest checks, once nothing changes any more, that the model reserves exactly the quota that it uses, and
+// that its remaining Pods are waiting for quota.
 func (sim *simulation) checkKueueAtRest() {
 	ms := sim.modelServing()
 	if p := plan.Compute(sim.manager.snapshot(ms), sim.now); len(p.Before)+len(p.Sequences)+len(p.After) > 0 {

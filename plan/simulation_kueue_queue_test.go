@@ -33,11 +33,12 @@ const (
 	longestBackoff   = time.Hour
 )
 
-// kueueConfig has the settings that a script can change. The step "kueue configure" takes StrictFIFO, timestamp=Creation,
-// recoveryTimeout=MINUTES, backoffLimitCount=N, or topology.
+// kueueConfig holds the Kueue settings that a script can change. The step "kueue configure" accepts StrictFIFO,
+// timestamp=Creation, recoveryTimeout=MINUTES, backoffLimitCount=N, or topology.
 type kueueConfig struct {
 	isStrictFIFO, requeuesByCreation bool
-	// recoveryTimeout is 0 for none.
+	// recoveryTimeout is how long a Workload that has been Ready may stay unready before Kueue evicts it, or 0 for no
+	// limit.
 	recoveryTimeout   time.Duration
 	backoffLimitCount *int
 	// hasTopology turns on topology-aware scheduling, with one node for each unit of quota.
@@ -63,9 +64,10 @@ func (c *kueueConfig) set(option string) {
 	}
 }
 
-// kueueJobs is an endless supply of Jobs with one Pod each. They wait in the queue like any other Workload.
+// kueueJobs is an endless supply of single-Pod Jobs that compete with the model for quota. They wait in the queue like
+// any other Workload.
 type kueueJobs struct {
-	// submitted is zero if there are no Jobs.
+	// submitted is when the Jobs entered the queue. It is zero if there are no Jobs.
 	submitted          time.Time
 	priority, admitted int
 }
@@ -77,13 +79,14 @@ func (sim *simulation) submitJobs(priority int) {
 
 func isActive(w *kueue.Workload) bool { return ptr.Deref(w.Spec.Active, true) }
 
-// isHeldBack reports whether a Workload is deactivated or in a backoff. If Kueue has deactivated it, reactivating it has no effect.
+// isHeldBack reports whether a Workload is deactivated or in a backoff. If Kueue itself deactivated the Workload,
+// reactivating it has no effect.
 func isHeldBack(w *kueue.Workload) bool {
 	staysDeactivated := evictionOf(w).Reason == reasonBackoffLimit && meta.IsStatusConditionFalse(w.Status.Conditions, requeued)
 	return !isActive(w) || staysDeactivated || !kueue.Details(w).RequeueState.RequeueAt.IsZero()
 }
 
-// evictionOf returns the zero value unless a Workload is evicted.
+// evictionOf returns a Workload's Evicted condition, or the zero value if the Workload is not evicted.
 func evictionOf(w *kueue.Workload) metav1.Condition {
 	if !hasCondition(w, evicted) {
 		return metav1.Condition{}
@@ -91,7 +94,8 @@ func evictionOf(w *kueue.Workload) metav1.Condition {
 	return *meta.FindStatusCondition(w.Status.Conditions, evicted)
 }
 
-// evictWorkload changes a Workload in one write, together with any earlier changes to w.
+// evictWorkload marks a Workload as evicted and counts the eviction. The same write stores any changes that the caller
+// has made to w.
 func (sim *simulation) evictWorkload(w *kueue.Workload, reason, message string) {
 	sim.log("  Kueue evicts Workload %s (%s)", w.Name, reason)
 	updateObject(sim, w, func(w *kueue.Workload) {
@@ -108,7 +112,7 @@ func (sim *simulation) evictWorkload(w *kueue.Workload, reason, message string) 
 	})
 }
 
-// finishEviction releases the quota. Only a preempted Workload returns to the queue at once.
+// finishEviction releases an evicted Workload's quota. Only a preempted Workload returns to the queue immediately.
 func (sim *simulation) finishEviction(w *kueue.Workload) {
 	eviction := evictionOf(w)
 	sim.setCondition(w.Name, requeued, eviction.Reason == reasonPreempted, eviction.Reason, eviction.Message)
@@ -117,7 +121,8 @@ func (sim *simulation) finishEviction(w *kueue.Workload) {
 	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) { kueue.Details(w).Admission = kueue.Admission{} })
 }
 
-// timerOf returns when waitForPodsReady evicts a Workload, or the zero value if its timer is not running.
+// timerOf returns the time at which waitForPodsReady will evict a Workload, or the zero time if the Workload's timer is
+// not running.
 func (sim *simulation) timerOf(w *kueue.Workload) time.Time {
 	ready, recoveryTimeout := meta.FindStatusCondition(w.Status.Conditions, podsReady), sim.kueue.config.recoveryTimeout
 	switch {
@@ -130,7 +135,7 @@ func (sim *simulation) timerOf(w *kueue.Workload) time.Time {
 	return time.Time{}
 }
 
-// reconcileTimers does what Kueue's Workload controller does about deactivations, backoffs and timeouts.
+// reconcileTimers simulates how Kueue's Workload controller handles deactivations, backoffs and timeouts.
 func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 	w = w.DeepCopy()
 	state, deadline := &kueue.Details(w).RequeueState, sim.timerOf(w)
@@ -159,7 +164,9 @@ func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 	}
 }
 
-// timeOut records a timeout in w. Kueue resets the count only when it deactivates a Workload, not when the Pods become Ready.
+// timeOut evicts a Workload whose Pods did not become Ready in time. It starts a backoff, or deactivates the Workload
+// if it has reached backoffLimitCount. Kueue resets the count of timeouts only when it deactivates a Workload, not when
+// the Pods become Ready.
 func (sim *simulation) timeOut(w *kueue.Workload) {
 	sim.recordTimeout(w)
 	state := &kueue.Details(w).RequeueState
@@ -173,7 +180,8 @@ func (sim *simulation) timeOut(w *kueue.Workload) {
 	sim.evictWorkload(w, reasonTimeout, fmt.Sprintf("Exceeded the PodsReady timeout %s/%s", namespace, w.Name))
 }
 
-// releaseHeldWorkloads returns each Workload to its queue at once, so that a run does not have to wait or delete it.
+// releaseHeldWorkloads immediately ends all backoffs and deactivations, so that a run does not have to wait for these
+// Workloads or delete them.
 func (sim *simulation) releaseHeldWorkloads() {
 	for _, w := range sim.workloads() {
 		if isHeldBack(w) {
@@ -186,7 +194,8 @@ func (sim *simulation) releaseHeldWorkloads() {
 	clear(sim.kueue.history.holds.deleted)
 }
 
-// freeQuota ignores a deactivated Workload even before its Pods have stopped. Reserved nodes stay in use when a Workload shrinks.
+// freeQuota returns the ClusterQueue's unused quota, in Pods. A deactivated Workload does not count, even before its
+// Pods have stopped. Under topology-aware scheduling, reserved nodes stay in use when a Workload shrinks.
 func (sim *simulation) freeQuota() int {
 	free := sim.kueue.quota - sim.kueue.jobs.admitted
 	for _, w := range sim.workloads() {
@@ -197,14 +206,15 @@ func (sim *simulation) freeQuota() int {
 	return max(0, free)
 }
 
-// queueEntry is a waiting Workload, or the Jobs if workload is nil.
+// queueEntry is an entry in Kueue's queue: a waiting Workload, or the competing Jobs if workload is nil.
 type queueEntry struct {
 	workload *kueue.Workload
 	priority int
 	since    time.Time
 }
 
-// waitingWorkloads returns the queue in order. A Workload cannot enter it while it lacks Pods, but does not leave it for that reason.
+// waitingWorkloads returns Kueue's queue, ordered by priority and then by waiting time. A Workload cannot enter the
+// queue while it lacks Pods, but does not leave the queue for that reason.
 func (sim *simulation) waitingWorkloads() (queue []queueEntry) {
 	k := &sim.kueue
 	for _, w := range sim.workloads() {
@@ -225,7 +235,8 @@ func (sim *simulation) waitingWorkloads() (queue []queueEntry) {
 	return queue
 }
 
-// scheduleWorkloads admits the Workloads that fit. With StrictFIFO, Kueue does not look beyond the first one that does not.
+// scheduleWorkloads processes Kueue's timers and admits the Workloads that fit. With StrictFIFO, it stops at the first
+// Workload that does not fit.
 func (sim *simulation) scheduleWorkloads() {
 	if sim.kueue.isDown {
 		return

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// TestKueueRisksAreReported changes a model while Jobs wait for its quota, or lets one of its Pods fail until Kueue's timeout expires.
-// A replica that serves may stay down afterward only if the status has reported the risk.
+// TestKueueRisksAreReported changes a model while Jobs wait for its quota, or lets one of its Pods fail until Kueue's
+// timeout expires. A replica that was serving may stay down afterward only if the status reported the risk in advance.
 func TestKueueRisksAreReported(t *testing.T) { runGenerator(t) }
 
 const (
@@ -44,7 +44,8 @@ func (c quietCluster) servingReplicas() (n int) {
 	return n
 }
 
-// checkReported runs the steps, and checks that the status had reported the risk beforehand if a serving replica stays down.
+// checkReported runs the steps. If fewer than before replicas are serving afterward, it checks that the status had
+// already reported QuotaAtRisk.
 func (c quietCluster) checkReported(before int, steps ...string) {
 	isReported := meta.IsStatusConditionTrue(c.modelServing().Status.Conditions, riskIsReported)
 	c.do(steps...)
@@ -125,7 +126,8 @@ func TestKueueQuotaAtRisk(t *testing.T) {
 	}
 }
 
-// Otherwise, the failing replica would get the others evicted again after each backoff.
+// If the lower minRoleReplicas did not apply, the failing replica would get the other replicas evicted again after each
+// backoff.
 func TestALowerMinimumAppliesAfterATimeout(t *testing.T) {
 	sim := playInQueue(t, "roles=a:3:0", "run; sicken m-0-a-2-0; run-now; set minimum a 1; tick 31m; run-now; expect ready 0")
 	if w := sim.workload("m-0"); sum(placesOf(w)) != 1 || !isHeldBack(w) {
@@ -133,7 +135,8 @@ func TestALowerMinimumAppliesAfterATimeout(t *testing.T) {
 	}
 }
 
-// Kueue resets its timeout only when it sees all Pods Ready, so the next replica must not stop before that.
+// Kueue resets its timeout only when it sees that all Pods are Ready, so the rollout must not stop the next replica
+// before then.
 func TestRoleRollingUpdateLetsKueueSeeReadyPods(t *testing.T) {
 	const firstStep = "run; set image a 2; round; kueue reconcile m-0; kubelets; kubelets; rounds 2; kueue reconcile m-0; kueue reconcile m-0; " +
 		"kueue reconcile m-0; kueue down; rounds 6; expect ready 1 llm:2; expect ready 3; "

@@ -24,7 +24,8 @@ import (
 // This file simulates the Pod controller of Kueue 0.19, and simulation_kueue_queue_test.go simulates its timers and its scheduler.
 // Kueue's controllers act at any time, but their own caches are always up to date.
 
-// The simulation spells out Kueue's names, so that it would notice a wrong one in the product.
+// The simulation spells out Kueue's names instead of importing them, so that it would notice a wrong name in the
+// product.
 const (
 	kueueQueueLabel       = "kueue.x-k8s.io/queue-name"
 	kueueGroupLabel       = "kueue.x-k8s.io/pod-group-name"
@@ -43,13 +44,14 @@ const (
 	ampleQuota = 1000
 )
 
-// kueueCluster is the state of Kueue, apart from its Workloads.
+// kueueCluster is the state of the simulated Kueue, apart from its Workloads, which are in a store.
 type kueueCluster struct {
 	isEnabled, isDown bool
 	config            kueueConfig
 	quota             int
 	jobs              kueueJobs
-	// isQueued has the Workloads in the scheduler's queue. reservedNodes is the size of each Workload at its last admission.
+	// isQueued is true for the Workloads in the scheduler's queue. reservedNodes is the number of Pods that each
+	// Workload had at its last admission under topology-aware scheduling.
 	isQueued      map[types.UID]bool
 	reservedNodes map[types.UID]int
 	history       kueueHistory
@@ -134,7 +136,8 @@ func (sim *simulation) kueueEvents() int {
 	return len(sim.stores[pods].events) + len(sim.stores[workloads].events)
 }
 
-// podGroupNames returns the names of all Workloads, including those that Kueue has yet to create.
+// podGroupNames returns the sorted names of Kueue's Pod groups: the existing Workloads, and the Workloads that Kueue
+// has yet to create for labeled Pods.
 func (sim *simulation) podGroupNames() []string {
 	all := slices.Collect(maps.Keys(sim.stores[workloads].objects))
 	for _, o := range sim.stores[pods].objects {
@@ -158,7 +161,7 @@ func (sim *simulation) workloads() (all []*kueue.Workload) {
 	return all
 }
 
-// membersOf returns the Pods of a Pod group by name.
+// membersOf returns the Pods in the named Kueue Pod group, sorted by name.
 func (sim *simulation) membersOf(name string) (members []*corev1.Pod) {
 	for _, o := range sim.stores[pods].objects {
 		if o.GetLabels()[kueueGroupLabel] == name {
@@ -179,10 +182,11 @@ func isGated(p *corev1.Pod) bool {
 	return slices.Contains(p.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: kueueGate})
 }
 
-// isSuspended reports whether Kueue sees no need to stop a Pod.
+// isSuspended reports whether a Pod is gated or has failed. Kueue does not need to stop such a Pod.
 func isSuspended(p *corev1.Pod) bool { return isGated(p) || p.Status.Phase == corev1.PodFailed }
 
-// podSetsOf counts the Pods that take a place in their Workload. A terminating Pod does, but a failed one does not.
+// podSetsOf counts the given Pods by PodSet. A terminating Pod still counts toward its PodSet, but a failed Pod does
+// not.
 func podSetsOf(members []*corev1.Pod) map[string]int {
 	counts := map[string]int{}
 	for _, p := range members {
@@ -208,7 +212,8 @@ func sum(counts map[string]int) (total int) {
 	return total
 }
 
-// hasRunningPod ignores Pods that are still terminating a whole grace period after their deadline.
+// hasRunningPod reports whether any of the Pods is running. It ignores Pods that are still terminating a whole grace
+// period after their deletion deadline.
 func (sim *simulation) hasRunningPod(members []*corev1.Pod) bool {
 	return slices.ContainsFunc(members, func(p *corev1.Pod) bool {
 		isOverdue := p.DeletionTimestamp != nil && sim.now.Sub(p.DeletionTimestamp.Time) > time.Duration(*p.DeletionGracePeriodSeconds)*time.Second
@@ -216,7 +221,7 @@ func (sim *simulation) hasRunningPod(members []*corev1.Pod) bool {
 	})
 }
 
-// setCondition reports whether it has changed the Workload.
+// setCondition sets a condition on the named Workload, and reports whether that changed the Workload.
 func (sim *simulation) setCondition(name, conditionType string, isTrue bool, reason, message string) bool {
 	w := sim.workload(name).DeepCopy()
 	c := metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: reason, Message: message, LastTransitionTime: sim.timestamp()}
@@ -230,7 +235,7 @@ func (sim *simulation) setCondition(name, conditionType string, isTrue bool, rea
 	return changed
 }
 
-// reconcilePodGroup takes the same steps in the same order as Kueue's Pod controller.
+// reconcilePodGroup reconciles one Pod group once. It takes the same steps in the same order as Kueue's Pod controller.
 func (sim *simulation) reconcilePodGroup(name string) {
 	w, members := sim.workload(name), sim.membersOf(name)
 	switch {
@@ -256,8 +261,8 @@ func (sim *simulation) reconcilePodGroup(name string) {
 	}
 }
 
-// matchPods returns the Pods that fit into a Workload, and those that exceed a PodSet. Kueue ignores the Pods of other PodSets, and
-// prefers to keep admitted Pods and old ones.
+// matchPods returns the Pods that fit into a Workload, and the Pods that exceed the size of their PodSet. Like Kueue,
+// it ignores Pods whose PodSet is not in the Workload, and prefers to keep admitted Pods and older Pods.
 func matchPods(w *kueue.Workload, members []*corev1.Pod) (kept, excess []*corev1.Pod) {
 	rank := map[bool]int{true: 1}
 	free := placesOf(w)
@@ -284,7 +289,9 @@ func matchPods(w *kueue.Workload, members []*corev1.Pod) (kept, excess []*corev1
 	return kept, excess
 }
 
-// composePodSets returns nil unless all Pods agree on their queue and their total, and that many exist. It deletes any further Pods.
+// composePodSets returns the PodSets of a Workload for the given Pods, and deletes any Pods beyond the group's total
+// count. It returns nil unless the Pods that have not failed agree on their queue and total count, and at least that
+// many exist.
 func (sim *simulation) composePodSets(members []*corev1.Pod) (sets []kueue.PodSet) {
 	total := members[0].Annotations[kueueTotalAnnotation]
 	active := slices.DeleteFunc(slices.Clone(members), func(p *corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
@@ -322,7 +329,7 @@ func (sim *simulation) createWorkload(name string, members []*corev1.Pod) {
 	sim.kueue.history.founders[w.UID], sim.kueue.history.holds.edits[w.UID] = members, sim.countEdits()
 }
 
-// replaceWorkload handles a Workload into which none of the group's Pods fit.
+// replaceWorkload deletes or rewrites a Workload that matches none of its group's Pods, as Kueue does.
 func (sim *simulation) replaceWorkload(w *kueue.Workload, members []*corev1.Pod) {
 	sim.checkMismatch(w, members)
 	isRunning := !slices.ContainsFunc(members, isSuspended)
@@ -342,7 +349,8 @@ func podOwner(p *corev1.Pod) metav1.OwnerReference {
 	return metav1.OwnerReference{APIVersion: "v1", Kind: "Pod", Name: p.Name, UID: p.UID}
 }
 
-// addOwners replaces the reference to an earlier Pod with the same name.
+// addOwners makes the given Pods owners of a Workload. A Pod's reference replaces the reference to an earlier Pod with
+// the same name.
 func (sim *simulation) addOwners(w *kueue.Workload, members []*corev1.Pod) {
 	owners := slices.Clone(w.OwnerReferences)
 	for _, p := range members {
@@ -358,7 +366,8 @@ func (sim *simulation) addOwners(w *kueue.Workload, members []*corev1.Pod) {
 	}
 }
 
-// reconcileWorkload ends after it has changed a condition, as Kueue does.
+// reconcileWorkload takes Kueue's next step for a Workload that matches its Pods: it updates a condition, stops the
+// Pods, or removes their scheduling gates. Like Kueue, it returns as soon as it has changed a condition.
 func (sim *simulation) reconcileWorkload(name string, members []*corev1.Pod) {
 	w := sim.workload(name)
 	lacks := sum(podSetsOf(members)) < sum(placesOf(w))
@@ -387,7 +396,8 @@ func (sim *simulation) reconcileWorkload(name string, members []*corev1.Pod) {
 	}
 }
 
-// updatePodsReady reports whether it has changed the condition that waitForPodsReady watches. A terminating Pod can still be Ready.
+// updatePodsReady updates the PodsReady condition, which waitForPodsReady watches, and reports whether the condition
+// changed. A terminating Pod can still count as Ready.
 func (sim *simulation) updatePodsReady(w *kueue.Workload, members []*corev1.Pod) bool {
 	first := sim.membersOf(w.Name)[0]
 	areReady := len(members) >= number(first.Annotations[kueueTotalAnnotation]) && !slices.ContainsFunc(members, func(p *corev1.Pod) bool {
@@ -408,12 +418,14 @@ func (sim *simulation) updatePodsReady(w *kueue.Workload, members []*corev1.Pod)
 	}
 }
 
-// stopPods deletes the Pods that have started. See deleteMembers for fault.
+// stopPods deletes the Pods that are neither gated nor failed, on behalf of Kueue. mistake is empty for an eviction,
+// and otherwise describes what Gangway should have prevented.
 func (sim *simulation) stopPods(members []*corev1.Pod, fault string) {
 	sim.deleteMembers(slices.DeleteFunc(slices.Clone(members), isSuspended), fault)
 }
 
-// deleteMembers deletes Pods on behalf of Kueue. fault says what Gangway should have prevented, and is empty for an eviction.
+// deleteMembers deletes Pods on behalf of Kueue. mistake is empty for an eviction, and otherwise describes what Gangway
+// should have prevented.
 func (sim *simulation) deleteMembers(members []*corev1.Pod, fault string) {
 	for _, p := range members {
 		if p.DeletionTimestamp != nil {
@@ -431,7 +443,8 @@ func (sim *simulation) deleteMembers(members []*corev1.Pod, fault string) {
 	}
 }
 
-// removeFinalizer is permanent, because Kueue adds its finalizer only when it creates a Workload.
+// removeFinalizer removes Kueue's finalizer from the named Workload, which completes a pending deletion. The finalizer
+// never comes back, because Kueue adds it only when it creates a Workload.
 func (sim *simulation) removeFinalizer(name string) {
 	switch w := sim.workload(name); {
 	case w == nil:
@@ -450,7 +463,8 @@ func (sim *simulation) deleteWorkload(w *kueue.Workload) {
 	}
 }
 
-// collectWorkloads does what the garbage collector does, which also removes the references to owners that no longer exist.
+// collectWorkloads simulates the garbage collector. It deletes the Workloads that have no owner left, and removes
+// references to owners that no longer exist from the other Workloads.
 func (sim *simulation) collectWorkloads() {
 	isGone := func(ref metav1.OwnerReference) bool {
 		p := sim.pod(ref.Name)
@@ -466,7 +480,8 @@ func (sim *simulation) collectWorkloads() {
 	}
 }
 
-// observeWorkloads adds what controllers/gather finds: the Workloads with the model's label, and those that one of its Pods owns.
+// observeWorkloads adds to a snapshot the Workloads that controllers/gather would find: those with the model's label,
+// and those that one of the model's Pods owns.
 func (sim *simulation) observeWorkloads(s *state.Snapshot) {
 	if !sim.kueue.isEnabled {
 		return
@@ -484,7 +499,8 @@ func (sim *simulation) observeWorkloads(s *state.Snapshot) {
 	_, s.Gang.Scheduler = schedulers.Store(found, s.Gang.Scheduler)
 }
 
-// writeWorkload carries out an action of the manager, with the checks of controllers/apply and of Kueue's webhook.
+// writeWorkload applies one of the manager's actions to a Workload, with the same checks as controllers/apply and
+// Kueue's webhook.
 func (sim *simulation) writeWorkload(a action.Action, w *kueue.Workload) response {
 	s, current := sim.stores[workloads], sim.workload(w.Name)
 	defer func() { s.ownWrites = len(s.events) }()

@@ -11,8 +11,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// survey answers the question of a scale-down. The servers have arbitrary work, and a third of them fail their requests just
-// then. Both follow from the question, so that a script needs no further step.
+// loadQueryResult returns the Gateway's response to a scale-down's load query, or nil if no query is pending. Each
+// server gets an arbitrary load, and about a third of the servers are unresponsive at that moment. Both are derived
+// from the Pod's name and the time of the query, so that a script needs no additional step.
 func (sim *simulation) survey() *demand.Survey {
 	asked := podreport.LoadQueryTime(sim.modelServing().Status.Conditions)
 	if asked.IsZero() {
@@ -31,9 +32,10 @@ func (sim *simulation) survey() *demand.Survey {
 	return survey
 }
 
-// surveyed returns what a pass has heard of the server of a Pod.
+// reportedState returns the state of a Pod's server in the load query result that the pass saw. It returns the zero
+// value if there is no result for the current query.
 func (p *pass) surveyed(pod *corev1.Pod) demand.ServerState {
-	// A second scale-down within the same second uses the first one's response.
+	// A second scale-down within the same second reuses the response to the first query.
 	asked := cmp.Or(podreport.LoadQueryTime(p.snapshot.ModelServing.Status.Conditions), p.startedAt.Truncate(time.Second))
 	if p.report == nil || !p.report.LoadQueryResult.Answers(asked) {
 		return demand.ServerState{}

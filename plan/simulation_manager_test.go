@@ -23,22 +23,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// manager carries out plans as controllers/ does, but one write at a time, so that other events can happen
-// between any two writes. A pass is triggered by events of the caches, by the manager's own requests and by
-// faults.
+// manager simulates the ModelServing controller. It computes plans with the real planner and applies them as
+// controllers/ does, but one write at a time, so that other events can happen between any two writes. Each
+// reconciliation is a pass. Cache events, the manager's own requeue requests and failed writes trigger a pass.
 type manager struct {
 	sim       *simulation
 	pass      *pass
 	memo      plan.Memo
 	triggered bool
-	// requeueAt is when it wants the next pass; zero for none.
+	// requeueAt is the time at which the manager has requested its next pass, or zero if it has not requested one.
 	requeueAt time.Time
-	// passes is the number of passes; wrote is whether the last one wrote anything.
+	// passes counts the passes so far. wrote is true if the last pass attempted a write.
 	passes int
 	wrote  bool
 }
 
-// phase is a part of a pass.
+// phase identifies which writes a pass is applying. The phases run in order: the early status write (if the plan has
+// StatusFirst), the plan's Before, Sequences and After actions, and the final status write.
 type phase int
 
 const (
@@ -54,7 +55,7 @@ type pass struct {
 	snapshot  state.Snapshot
 	plan      plan.Plan
 	startedAt time.Time
-	// version is the last resourceVersion of the cluster when the pass started.
+	// version is the cluster's latest resourceVersion at the start of the pass.
 	version   int
 	phase     phase
 	next      int
@@ -64,10 +65,10 @@ type pass struct {
 	// observed is the ModelServing as this pass last read or wrote it.
 	observed     *workloadv1alpha1.ModelServing
 	availability availability
-	// createdPodGroups are the PodGroups that this pass created.
+	// createdPodGroups contains the names of the PodGroups that this pass created.
 	createdPodGroups map[string]bool
 	createdPods      []*corev1.Pod
-	// report is that of the Gateway in the snapshot; nil for none.
+	// report is the Gateway's report at the time of the snapshot, or nil if there is none.
 	report *podreport.Report
 }
 
@@ -77,7 +78,8 @@ type sequenceState struct {
 	failed bool
 }
 
-// newManager starts a manager, whose caches list all objects.
+// newManager returns a freshly started manager. It brings all caches up to date, as the initial list of an informer
+// does.
 func newManager(sim *simulation) *manager {
 	for _, s := range sim.stores {
 		s.sync(s.pending())
@@ -85,7 +87,8 @@ func newManager(sim *simulation) *manager {
 	return &manager{sim: sim, triggered: true}
 }
 
-// startPass starts a pass unless one is running.
+// startPass starts a pass, unless one is already running. It takes a snapshot from the caches, computes the plan, and
+// checks the invariants that apply to plans. doWrite then applies the writes.
 func (m *manager) startPass() {
 	if m.pass != nil {
 		return
@@ -118,7 +121,8 @@ func (m *manager) startPass() {
 		l.next(&p.plan.Sequences[i])
 		p.sequences = append(p.sequences, l)
 	}
-	// A second plan is expensive. Recoveries beside a Gateway are rare, and have the most records.
+	// Computing a second plan is expensive, so only some passes do it. These include all passes with both a Gateway
+	// report and a recovery, which are rare and have the most records in the status.
 	if m.passes%24 == 12 || p.report != nil && len(ms.Status.Recoveries) > 0 {
 		m.sim.checkIgnoresMessages(p)
 	}
@@ -132,7 +136,7 @@ func (m *manager) startPass() {
 	m.advance()
 }
 
-// snapshot returns what controllers/gather reads.
+// snapshot builds the planner's input from the caches, as controllers/gather does.
 func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	s := state.Snapshot{
 		ModelServing: ms,
@@ -167,7 +171,8 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 			}
 		}
 	}
-	// The scripts let replicas move only during a hold. The other moves are in moves_test.go.
+	// The scripts move failing replicas to another node only while a rollout is held. moves_test.go covers the other
+	// moves.
 	if len(ms.Status.FailedStarts) > 0 && m.sim.isHeld() {
 		maps.Copy(s.Nodes, m.sim.nodes)
 		m.sim.confirmCapacity(&s)
@@ -204,7 +209,7 @@ func (l *sequenceState) next(sequence *action.Sequence) {
 	}
 }
 
-// advance continues with the next phase that has something to write.
+// advance moves the pass on to the next phase that has something to write, or ends the pass if no such phase is left.
 func (m *manager) advance() {
 	p := m.pass
 	for m.pass != nil {
@@ -251,8 +256,8 @@ func (m *manager) advance() {
 	}
 }
 
-// runnable returns the writes of the sequences that can be next, as the index of the sequence and of the
-// write.
+// runnable returns the writes in the plan's sequences that may run next. Each result is the index of a sequence and the
+// index of a remaining write in its current stage.
 func (p *pass) runnable() [][2]int {
 	var all [][2]int
 	for i, l := range p.sequences {
@@ -263,7 +268,7 @@ func (p *pass) runnable() [][2]int {
 	return all
 }
 
-// choices returns how many writes can be next.
+// choices returns the number of writes that may run next, or 0 if no pass is running.
 func (m *manager) choices() int {
 	if m.pass == nil {
 		return 0
@@ -274,8 +279,8 @@ func (m *manager) choices() int {
 	return 1
 }
 
-// doWrite carries out the n-th of the writes that can be next. fault is "" or how the write fails:
-// transient and quota are rejected, lost succeeds without a response.
+// doWrite applies the n-th of the writes that may run next. fault is "" or the failure to inject: with "transient" or
+// "quota" the write is rejected, and with "lost" it succeeds but the response is lost.
 func (m *manager) doWrite(n int, fault string) {
 	p := m.pass
 	if p == nil {
@@ -320,14 +325,16 @@ func (m *manager) doWrite(n int, fault string) {
 	m.advance()
 }
 
-// goesOnAfter reports whether the actions that follow a failed one are carried out.
+// continuesAfter reports whether the pass continues with the following actions after a has failed. It does if a is
+// optional and did not fail with an update conflict.
 func (p *pass) goesOnAfter(a action.Action) bool {
 	return a.Optional && !slices.ContainsFunc(p.faults, func(f action.Fault) bool {
 		return f.Action.Object == a.Object && strings.HasSuffix(f.Message, conflictMessage)
 	})
 }
 
-// dropCreates drops the other creations of the pass after a quota has rejected one.
+// dropCreates drops the remaining creations from the current stage of each sequence, after a quota has rejected one
+// creation.
 func (m *manager) dropCreates() {
 	for _, l := range m.pass.sequences {
 		kept := l.left[:0:0]
@@ -342,7 +349,8 @@ func (m *manager) dropCreates() {
 	}
 }
 
-// execute carries out an action and reports whether it succeeded.
+// execute applies an action, or injects the given failure (see doWrite), and reports whether the manager saw the action
+// succeed.
 func (m *manager) execute(a action.Action, fault string) bool {
 	m.wrote = true
 	var got response
@@ -373,8 +381,8 @@ func (m *manager) execute(a action.Action, fault string) bool {
 
 func shortKind(o action.Object) string { return strings.TrimPrefix(action.KindOf(o), "Controller") }
 
-// writeStatus writes the status when it differs, at the observed resourceVersion. It reports whether the
-// pass continues.
+// writeStatus checks and writes the status if it has changed, with the observed resourceVersion as a precondition. It
+// reports whether the pass continues: a conflict or an injected failure aborts the pass.
 func (m *manager) writeStatus(wanted workloadv1alpha1.ModelServingStatus, fault string) bool {
 	p := m.pass
 	if semanticallyEqual(p.observed.Status, wanted) {
@@ -408,7 +416,7 @@ func (m *manager) writeStatus(wanted workloadv1alpha1.ModelServingStatus, fault 
 	return true
 }
 
-// abort ends a pass that is retried.
+// abort ends the running pass early and schedules a retry.
 func (m *manager) abort() {
 	m.pass, m.triggered = nil, true
 }
@@ -428,13 +436,13 @@ func (m *manager) end() {
 	}
 }
 
-// sawPodGroup reports whether the pass observed or created a PodGroup of that name. If it does not exist
-// now, another client deleted it.
+// sawPodGroup reports whether the pass observed or created the named PodGroup. If such a PodGroup no longer exists,
+// another client has deleted it.
 func (p *pass) sawPodGroup(podGroup string) bool {
 	return p.createdPodGroups[podGroup] || slices.ContainsFunc(p.snapshot.PodGroups, func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == podGroup })
 }
 
-// isDue reports whether there is a reason to start a pass.
+// isDue reports whether a pass has been triggered or the requeue time has arrived.
 func (m *manager) isDue() bool {
 	return m.triggered || (!m.requeueAt.IsZero() && !m.sim.now.Before(m.requeueAt))
 }

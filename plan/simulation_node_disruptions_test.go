@@ -8,14 +8,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// departureStep carries out the steps by which a node goes away, and reports whether f is one. "connect" takes them back.
+// nodeDisruptionStep carries out f if it is one of the node disruption steps below, and reports whether it was. The
+// step "connect NODE" restores a tainted node.
 //
-//	notice NODE     it gets the taint of Karpenter
-//	shut-down NODE  its kubelet says that it shuts down
-//	cordon NODE
-//	place POD NODE  it runs on a Ready node of that name
-//	evicted POD     the API server has evicted it, and it takes all of its grace period
-//	tolerate POD    it tolerates an unreachable node for 5 minutes, as admission has it
+//	notice NODE     the node gets Karpenter's disruption taint
+//	shut-down NODE  the kubelet reports that the node is shutting down
+//	cordon NODE     the node becomes unschedulable
+//	place POD NODE  the Pod runs on the named node, which is copied from its current node if it does not exist
+//	evicted POD     the API server has evicted the Pod, which uses its whole grace period
+//	tolerate POD    the Pod tolerates an unreachable node for 5 minutes, which is the admission default
 func (sim *simulation) departureStep(f []string) bool {
 	changeNode := func(change func(*corev1.Node)) {
 		sim.nodes[f[1]] = sim.nodes[f[1]].DeepCopy()
@@ -56,7 +57,7 @@ func (sim *simulation) departureStep(f []string) bool {
 	return true
 }
 
-// The entry Pods of group N start on node N, and their workers on the next node.
+// In these scripts, the entry Pods of group N start on node N, and their workers start on the next node.
 func TestNodesThatGoAway(t *testing.T) {
 	const (
 		surge   = "cluster type=group maxUnavailable=0 maxSurge=1 "
@@ -132,7 +133,8 @@ func playSteps(t *testing.T, script string) *simulation {
 	return c.simulation
 }
 
-// TestDepartures lets nodes go away and return at random, also in a canary, a pause or a rollout, while the manager restarts.
+// TestDepartures disrupts and restores nodes at random while the manager restarts, including during a canary, a pause
+// or a rollout.
 func TestDepartures(t *testing.T) { runGenerator(t) }
 
 func runDepartures(g *generator) ([]string, error) {

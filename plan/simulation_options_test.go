@@ -14,7 +14,8 @@ import (
 
 var allOptions = flag.Bool("options", false, "give all simulated clusters in-place updates, role surges, coordination or plugins, instead of a quarter")
 
-// withOptions adds the less common settings of a rollout to the steps of a cluster.
+// withOptions wraps the step source next, and mixes in steps that change the less common rollout settings. The first
+// four steps are always of that kind.
 func (g *generator) withOptions(next func(*simulation) string) func(*simulation) string {
 	first := 4
 	return func(sim *simulation) string {
@@ -42,7 +43,8 @@ func (g *generator) option(ms *workloadv1alpha1.ModelServing) string {
 	}
 }
 
-// checkRoleSurge checks, before a role replica is added, how many its role has.
+// checkRoleSurge checks that creating a Pod does not take its role beyond replicas + maxSurge in the Pod's group. It
+// applies only to RoleRollingUpdate.
 func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 	p, ids := sim.manager.pass, map[string]bool{unitOf(pod): true}
 	spec := &p.snapshot.ModelServing.Spec
@@ -62,8 +64,9 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 	}
 }
 
-// endCanary removes the partitions of coordinated roles, and of prefill and decode with two weights. Behind these, the other
-// roles rightly wait for ever.
+// endCanary removes the pause and the partitions if the roles are coordinated, or if a prefill/decode group has two
+// sets of weights. In those cases, the other roles correctly wait for the partitioned role forever, so the cluster
+// would not converge.
 func (sim *simulation) endCanary() {
 	ms := sim.modelServing()
 	isSplit := byRole(&ms.Spec) && hasSplitGroup(ms, sim.ownedPods())
@@ -119,7 +122,7 @@ func (sim *simulation) checkCoordination(size map[string]int, skew int, depends 
 	}
 	for role, other := range map[string]string{"a": "b", "b": "a"} {
 		onlyRetains := exceptRetainedReplica.Applies(depends && other == "b" && ready["b"] == size["b"]-1)
-		// Rounding up allows one replica more than the exact share.
+		// Rounding up allows one replica more than the exact fraction.
 		if started := size[role] - old[role]; !onlyRetains && (started-1)*100*size[other] >= (100*ready[other]+skew*size[other])*size[role] {
 			sim.violate("%d replicas of %s have started, and only %d of %s are Ready", started, role, ready[other], other)
 		}

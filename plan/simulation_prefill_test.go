@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// prefillHeader draws a busy cluster whose role b is the prefill role of a. In some, the field is added to running Pods.
+// prefillHeader returns a script header in which role b is the prefill role for role a, and queues the opening steps
+// for busyStep. In some runs, prefillDecode is enabled only after the Pods are running.
 func (g *generator) prefillHeader(header string) string {
 	header, _, _ = strings.Cut(header, " roles=")
 	header += fmt.Sprintf(" replicas=%d roles=a:%s,b:%s route=30", 1+g.IntN(3), g.Pick("1:0", "2:0", "1:1"), g.Pick("1:0", "2:0", "3:0", "2:1"))
@@ -22,12 +23,13 @@ func (g *generator) prefillHeader(header string) string {
 	return header + g.Pick("", " prefill=b", " prefill=b")
 }
 
-// getsPrompts reports whether the control plane lists a Pod as a prefill server.
+// getsPrompts reports whether the Gateway's control plane lists a Pod as a prefill server.
 func getsPrompts(p *corev1.Pod) bool {
 	return isReady(p) && p.Labels[names.LabelServing] == prefilldecode.Serving
 }
 
-// checkHandOvers checks that a deletion leaves a prefill server its hook, while a decode server may still read from it.
+// checkKVTransfers checks that deleting a prefill server does not shorten its grace period while a decode server may
+// still read its KV cache. The prefill server's preStop hook needs that time.
 func (sim *simulation) checkHandOvers(pod *corev1.Pod, a action.Action) {
 	ms := sim.manager.pass.snapshot.ModelServing
 	isPrefill := isEntry(pod) && originalLabel(pod, names.LabelRole) == prefilldecode.Of(ms).PrefillRole
@@ -41,7 +43,8 @@ func (sim *simulation) checkHandOvers(pod *corev1.Pod, a action.Action) {
 	}
 }
 
-// checkPrefillAtRest checks that the prefill servers are the whole ones in the groups that get requests.
+// checkPrefillAtRest checks that the listed prefill servers are exactly the complete prefill replicas whose group has a
+// decode server with the same weights that receives requests or is on standby.
 func (sim *simulation) checkPrefillAtRest() {
 	ms, all, replicas := sim.modelServing(), sim.ownedPods(), sim.podsByReplica()
 	for _, p := range all {
@@ -58,7 +61,8 @@ func (sim *simulation) checkPrefillAtRest() {
 	}
 }
 
-// TestNodeDrainsLeaveAPair drains each node in turn under a single group, which moves to stand-ins.
+// TestNodeDrainsLeaveAPair drains one node after another under a model with a single group, which moves to replacement
+// replicas. A prefill/decode pair must keep serving throughout.
 func TestNodeDrainsLeaveAPair(t *testing.T) {
 	for level, surge := range map[string][]string{
 		"group": {"set maxUnavailable 0", "set maxSurge 1"},

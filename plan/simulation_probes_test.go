@@ -15,16 +15,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A moment is not a state: a probe that fails briefly takes no protection from a unit, and a unit that has been Ready only
-// briefly proves nothing. The checks in this file are the same for groups and for the replicas of a role.
+// This file checks that the planner does not mistake a momentary state for a lasting one. A brief probe failure does
+// not remove a unit's protection, and a unit that has been Ready only briefly does not prove its revision. A unit is a
+// ServingGroup or a role replica, and the checks are the same for both.
 
-// probeGrace is the time from the documentation.
+// probeGrace is how long a failing readiness probe counts as a brief failure. The value comes from the documentation.
 const probeGrace = 2 * time.Minute
 
 const loadedSteps = 70
 
-// loadedHeader draws a model under load: its probes fail for a few steps, while a user tries versions and an autoscaler
-// adds and removes units.
+// loadedHeader returns a random header for a model under load. The model's probes fail for a few steps at a time, while
+// a user tries new versions and an autoscaler adds and removes groups or role replicas.
 func (g *generator) loadedHeader() string {
 	kind, limits := g.Pick("group", "role"), strings.Fields(g.Pick("0 1", "0 1", "1 0", "1 1", "2 0", "0 2"))
 	g.opening = []string{"set maxUnavailable " + limits[0], "set maxSurge " + limits[1]}
@@ -71,10 +72,11 @@ func (g *generator) loadedStep(sim *simulation) string {
 	}
 }
 
-// readySince returns when the condition Ready of a Pod last changed.
+// readySince returns the time at which a Pod's Ready condition last changed.
 func readySince(pod *corev1.Pod) time.Time { return (&state.Pod{Pod: pod}).ReadySince() }
 
-// withoutBriefFailures returns Pods as they would be if no probe had begun to fail within probeGrace.
+// withoutBriefFailures returns the Pods, with a Ready copy in place of each running Pod whose probe began to fail less
+// than probeGrace ago.
 func (sim *simulation) withoutBriefFailures(all []*corev1.Pod) []*corev1.Pod {
 	healed := slices.Clone(all)
 	for i, pod := range all {
@@ -87,7 +89,8 @@ func (sim *simulation) withoutBriefFailures(all []*corev1.Pod) []*corev1.Pod {
 	return healed
 }
 
-// workingUnits returns the groups that serve or, for the pool of a role, its whole replicas.
+// workingUnits returns the serving groups or, if pool is a role, the role's complete replicas. It leaves out the Pods
+// that Gangway was already stopping and the Pods for which gone is true.
 func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, gone func(*corev1.Pod) bool) map[member]bool {
 	ms, working := p.withoutCanceledSteps(), map[member]bool{}
 	isGone := func(pod *corev1.Pod) bool { return isStopping(&ms.Status, pod) || gone(pod) }
@@ -107,7 +110,8 @@ func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, g
 	return working
 }
 
-// stableUnits returns those of the working units that have been Ready for minReadySeconds, and for a margin on top.
+// stableUnits returns the working groups or role replicas (see workingUnits) that have been Ready for minReadySeconds
+// plus margin. The margin does not apply if minReadySeconds is 0.
 func (sim *simulation) stableUnits(p *pass, pool unitPool, margin time.Duration, gone func(*corev1.Pod) bool) map[member]bool {
 	minReady := time.Duration(p.snapshot.ModelServing.Spec.MinReadySeconds) * time.Second
 	return sim.workingUnits(p, pool, p.snapshot.Pods, func(pod *corev1.Pod) bool {
@@ -126,7 +130,7 @@ func countInSet[T any](units map[member]T, set int) (n int) {
 	return n
 }
 
-// removalOf returns the entry of status.removals that includes a Pod, or an empty one.
+// removalOf returns the entry of status.removals that covers a Pod, or the zero value if there is none.
 func removalOf(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) workloadv1alpha1.RemovalStatus {
 	for i, r := range st.Removals {
 		if isRemoving(&workloadv1alpha1.ModelServingStatus{Removals: st.Removals[i : i+1]}, pod) {
@@ -136,8 +140,8 @@ func removalOf(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) workloa
 	return workloadv1alpha1.RemovalStatus{}
 }
 
-// checkBriefFailures checks that a rollout takes a unit whose probes have only just failed as it would take one that
-// serves: if enough others have served for minReadySeconds.
+// checkBriefFailures checks that a rollout treats a group or role replica whose probes have only just failed as if it
+// were serving. The rollout may stop it only if enough others have served for minReadySeconds.
 func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	if !slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return stops(pod) && !isStopping(&p.snapshot.ModelServing.Status, pod) }) {
@@ -169,12 +173,13 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	}
 }
 
-// strandedIn returns a test for the replicas of a pool that have no partner after a pass.
+// strandedIn returns a predicate for the Pods whose role replica has no prefill or decode partner after the pass. The
+// predicate is always false for the pool of groups.
 func (sim *simulation) strandedIn(p *pass, pool unitPool) func(*corev1.Pod) bool {
 	return func(pod *corev1.Pod) bool { return pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod) }
 }
 
-// isUnresponsive reports whether a pass has heard that a Pod hangs, fails requests or does not respond to the Gateway.
+// isUnresponsive reports whether the pass knows that a Pod hangs, fails requests or does not respond to the Gateway.
 func (p *pass) isUnresponsive(pod *corev1.Pod) bool {
 	return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
 }
@@ -186,8 +191,9 @@ func (sim *simulation) scaleDownExceptions(p *pass, pool unitPool) []podExceptio
 	return []podException{{exceptUnresponsive, p.isUnresponsive}, {exceptUnpaired, isUnpaired}, {exceptDoomed, isDoomedGroup}}
 }
 
-// checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
-// that serve or have only just failed a probe. A unit that does not answer the Gateway, or fails requests, is neither.
+// checkScaleDownOrder checks that a scale-down prefers to keep the groups or role replicas that have served for
+// minReadySeconds, and next those that serve or have only just failed a probe. A group or replica that does not respond
+// to the Gateway, or that fails requests, gets neither preference.
 func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	isScaledDown := func(pod *corev1.Pod) bool {
 		r := removalOf(&p.plan.Status, pod)
@@ -220,7 +226,7 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	check("loaded", loaded, loaded(isScaledDown), append(exempt, podException{exceptUnhealthy, isUnhealthy}))
 }
 
-// addsName reports whether a unit serves a model name that none of the other units of its set does.
+// addsName reports whether a group or role replica serves a model name that none of the others in its set serves.
 func (p *pass) addsName(pool unitPool, unit member, others map[member]bool) bool {
 	nameOf := func(unit member) string {
 		return flagOf(p.snapshot.Pods[slices.IndexFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return pool.has(unit, pod) })], "--served-model-name")
@@ -233,8 +239,9 @@ func (p *pass) addsName(pool unitPool, unit member, others map[member]bool) bool
 	return nameOf(unit) != ""
 }
 
-// checkProof checks that a version which has never served for minReadySeconds stays within maxUnavailable + maxSurge, once
-// another version has. before and after are the versions of the units without and with the plan.
+// checkProof checks that a version that has never served for minReadySeconds reaches at most maxUnavailable + maxSurge
+// groups or role replicas. The limit applies only after the step "check-proofs" has found that another version has
+// served. before and after map each group or replica to its version before and after the plan.
 func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[member]string) {
 	for unit := range sim.stableUnits(p, pool, 0, noPod) {
 		sim.releases.proven[before[unit]] = true
@@ -260,7 +267,8 @@ func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[memb
 	}
 }
 
-// TestModelsUnderLoad runs the clusters of loadedHeader.
+// TestModelsUnderLoad runs random rollouts and scaling on models whose readiness probes fail briefly (see
+// loadedHeader).
 func TestModelsUnderLoad(t *testing.T) { runGenerator(t) }
 
 func runUnderLoad(g *generator) ([]string, error) {
@@ -269,7 +277,7 @@ func runUnderLoad(g *generator) ([]string, error) {
 
 func hasRunSince(pod *corev1.Pod, t time.Time) bool {
 	if pod.Status.ContainerStatuses[0].RestartCount > 0 {
-		t = t.Add(-state.ReadinessLag) // A failure so soon after a restart looks like its consequence.
+		t = t.Add(-state.ReadinessLag) // A probe failure this soon after a restart looks like a result of the restart.
 	}
 	running := pod.Status.ContainerStatuses[0].State.Running
 	return pod.Status.Phase == corev1.PodRunning && running != nil && !running.StartedAt.After(t) && !runsOtherImage(pod)

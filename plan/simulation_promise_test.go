@@ -21,10 +21,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The promise: no action of Gangway takes away more serving capacity than the user allowed, or ends a request that could
-// have finished. A decision is judged by the Pods that its pass could see, a write by the cluster as it is.
+// This file checks the planner's main invariant: Gangway never takes away more serving capacity than the user allowed,
+// and never ends a request that could have finished. A decision is checked against the Pods that its pass could see,
+// and a write is checked against the actual state of the cluster.
 
-// checkDisruptions checks the removals that a pass is about to record.
+// checkDisruptions checks that the removals that a pass is about to record in the status leave enough serving capacity.
 func (sim *simulation) checkDisruptions(p *pass) {
 	ms := p.withoutCanceledSteps()
 	reasonFor := func(pod *corev1.Pod) string {
@@ -54,14 +55,14 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	sim.checkReleases(p, func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && !isRemoving(&ms.Status, pod) })
 
 	removed := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
-	// What has failed is deleted whatever the budget is, and a rollout can take the place of that recovery.
+	// Failed Pods are deleted regardless of the budget, and a rollout can take the place of that recovery.
 	forced := []string{"ScaleDown", "Recovery", "ReplacePod"}
 	before, after := without(noPod, forced...), sim.capacityOf(ms, p.snapshot.Pods, removed)
 	left := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return removed(pod) || sim.isEvicted(ms, pod) })
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
 		servesWithout := func(gone func(*corev1.Pod) bool) bool { return without(gone, forced...).serving[g] != "" }
-		// Prefill replicas alone serve no requests, even if their revision has recorded zero decode replicas.
+		// Prefill replicas alone cannot serve requests, even if their revision has recorded zero decode replicas.
 		isDecode := func(pod *corev1.Pod) bool { return groupOf(pod) == g && isFront(ms, pod) }
 		lacksDecode := prefilldecode.Of(ms).Protocol != "" && !slices.ContainsFunc(before.entries, isDecode)
 		if sim.isPositionServed(g, after) || lacksDecode || exceptScaledToZero.Applies(!hasWantedRole(&ms.Spec, p.snapshot.Pods, g)) {
@@ -75,7 +76,8 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	}
 }
 
-// hasWantedRole is false for a group whose Pods all belong to roles that the user has scaled to zero. It stops whatever the budget is.
+// hasWantedRole reports whether a group has a non-terminating Pod whose role the user has not scaled to zero. A group
+// without such a Pod stops regardless of the rollout budget.
 func hasWantedRole(spec *workloadv1alpha1.ModelServingSpec, pods []*corev1.Pod, group int) bool {
 	return podsWanted(spec) > 0 && slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		isAtZero := func(role workloadv1alpha1.Role) bool {
@@ -85,7 +87,8 @@ func hasWantedRole(spec *workloadv1alpha1.ModelServingSpec, pods []*corev1.Pod, 
 	})
 }
 
-// isPositionServed reports whether a group or its stand-in serves, or the group that it stands in for. The two count as one.
+// isPositionServed reports whether a group, its replacement, or the group that it replaces is serving. An original and
+// its replacement share a position and count as one group.
 func (sim *simulation) isPositionServed(group int, c capacity) bool {
 	for other := range c.serving {
 		if sim.positionOf(other, "", other) == sim.positionOf(group, "", group) {
@@ -95,7 +98,8 @@ func (sim *simulation) isPositionServed(group int, c capacity) bool {
 	return false
 }
 
-// checkScaleDown checks that scaling down keeps what works. A server that does not answer is Ready, but does not work.
+// checkScaleDown checks that a scale-down keeps the working groups and role replicas, up to the wanted number. An
+// unresponsive server is Ready, but does not count as working.
 func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	ms := p.snapshot.ModelServing
 	replicas, _, _ := budget(&ms.Spec)
@@ -130,7 +134,8 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	}
 }
 
-// checkUnproven checks, before a Pod is created, how many groups its revision reaches while none has served on it.
+// checkUnproven checks that creating a Pod does not spread the update revision to more than maxUnavailable + maxSurge
+// groups while only other revisions are serving.
 func (sim *simulation) checkUnproven(pod *corev1.Pod) {
 	p, hash := sim.manager.pass, pod.Labels[names.LabelRevision]
 	ms := p.snapshot.ModelServing
@@ -149,7 +154,7 @@ func (sim *simulation) checkUnproven(pod *corev1.Pod) {
 			status = &ms.Status // A group keeps its revision while its last Pod is replaced.
 		}
 		if own == hash && other.DeletionTimestamp == nil && !isRemoving(status, other) {
-			reached[sim.groupPosition(other)] = true // A stand-in and its original count once.
+			reached[sim.groupPosition(other)] = true // A replacement and its original count as one group.
 		}
 	}
 	p.createdPods = append(p.createdPods, pod)
@@ -173,7 +178,8 @@ func maxSurge(spec *workloadv1alpha1.ModelServingSpec, replicas int) int {
 	return 0
 }
 
-// checkGangMinimum checks that a running gang does not come to require replicas that have no nodes.
+// checkGangMinimum checks that an update of a running gang's PodGroup does not raise a role's minimum above the number
+// of replicas that have been scheduled.
 func (sim *simulation) checkGangMinimum(old, updated *schedulingv1beta1.PodGroup) {
 	p := sim.manager.pass
 	g, _ := names.GroupOrdinal(modelServingName, old.Name)
@@ -189,10 +195,10 @@ func (sim *simulation) checkGangMinimum(old, updated *schedulingv1beta1.PodGroup
 	}
 }
 
-// drainTime is how long the requests of the simulation take: the default of gatewayRef.drainSeconds.
+// drainTime is how long a simulated request takes. It equals the default of gatewayRef.drainSeconds.
 const drainTime = 30 * time.Second
 
-// isBroken reports whether the role replica of a Pod has a fault, or a pass may believe so.
+// isBroken reports whether a Pod's role replica has failed, or may appear to the pass to have failed.
 func (sim *simulation) isBroken(p *pass, pod *corev1.Pod) bool {
 	r := sim.groups[groupOf(pod)].replicas[originalLabel(pod, names.LabelRoleID)]
 	// The cache can still show a crash after the Pod has become Ready again.
@@ -203,7 +209,8 @@ func (sim *simulation) isBroken(p *pass, pod *corev1.Pod) bool {
 	return exceptBrokenReplica.Applies(r != nil && r.failed || looksCrashed || sim.isReplicaFrozen(p.snapshot.Pods, pod))
 }
 
-// checkDrain checks that a deletion cuts no request.
+// checkDrain checks that deleting a Pod of a healthy role replica does not interrupt a request, and that the entry Pods
+// in front of it stop first.
 func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) {
 	ms := sim.manager.pass.snapshot.ModelServing
 	if !d.availability[unitOf(pod)] || sim.isBroken(d.pass, pod) {
@@ -227,7 +234,8 @@ func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) 
 	}
 }
 
-// checkAtRest checks which Pods get requests, and what the status and an autoscaler count.
+// checkAtRest runs when nothing changes any more. It checks which Pods receive requests, and how many groups the status
+// and an autoscaler count.
 func (sim *simulation) checkAtRest() {
 	ms, c := sim.modelServing(), sim.liveCapacity()
 	selector, err := labels.Parse(ms.Status.LabelSelector)
@@ -282,7 +290,8 @@ func (sim *simulation) checkAtRest() {
 	}
 }
 
-// surgeOf returns the surge of a role in a group or, for the role "", the surge of groups.
+// surgeOf returns the number of surge replicas of a role in a group. If role is "", it returns the number of surge
+// groups.
 func surgeOf(st *workloadv1alpha1.ModelServingStatus, group int, role string) int32 {
 	if role == "" {
 		return st.SurgeReplicas
@@ -301,8 +310,8 @@ func (sim *simulation) isEvicted(ms *workloadv1alpha1.ModelServing, pod *corev1.
 	})
 }
 
-// admitEviction does what the webhook does for a minimum of all groups but one. The API server deletes the Pod in a later
-// step, or never.
+// admitEviction simulates the eviction webhook, with a minimum of all groups but one, and checks its verdict. It does
+// not delete the Pod: the API server does that in a later step, or never.
 func (sim *simulation) admitEviction(pod *corev1.Pod) {
 	ms := sim.modelServing()
 	s := state.Snapshot{ModelServing: ms, Pods: sim.ownedPods()}
@@ -339,14 +348,15 @@ func (sim *simulation) admitEviction(pod *corev1.Pod) {
 	}
 }
 
-// recordEviction writes what the webhook does before it admits an eviction.
+// recordEviction adds a Pod to status.evictions, as the webhook does before it admits an eviction.
 func (sim *simulation) recordEviction(pod *corev1.Pod) {
 	updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) {
 		ms.Status.Evictions = append(ms.Status.Evictions, workloadv1alpha1.EvictionStatus{Pod: pod.Name, UID: pod.UID, Time: sim.timestamp()})
 	})
 }
 
-// checkProgress checks, at rest in a cluster with too few GPUs, that what can fit and start does serve.
+// checkProgress runs when a cluster with limited GPUs is at rest. It checks that the groups that fit and can start are
+// serving, and that the rollout has gone as far as it can.
 func (sim *simulation) checkProgress() {
 	ms, c, free := sim.modelServing(), sim.liveCapacity(), sim.freeGPUs()
 	replicas, _, maxUnavailable := budget(&ms.Spec)

@@ -30,7 +30,7 @@ func (m *manager) checkPure(s state.Snapshot) plan.Plan {
 	return first
 }
 
-// withNoise returns a snapshot in whose status every text for people is replaced.
+// withNoise returns a copy of a snapshot in which the human-readable messages in the status are replaced with "noise".
 func withNoise(s state.Snapshot) state.Snapshot {
 	s.ModelServing = s.ModelServing.DeepCopy()
 	st := &s.ModelServing.Status
@@ -43,7 +43,7 @@ func withNoise(s state.Snapshot) state.Snapshot {
 	return s
 }
 
-// checkIgnoresMessages checks that no write of a pass depends on a message in the status.
+// checkIgnoresMessages checks that a pass's writes do not depend on the human-readable messages in the status.
 func (sim *simulation) checkIgnoresMessages(p *pass) {
 	decisions := func(p plan.Plan) []any {
 		return []any{p.Before, p.Sequences, p.After, p.Status.Removals, p.RequeueAfter}
@@ -53,12 +53,14 @@ func (sim *simulation) checkIgnoresMessages(p *pass) {
 	}
 }
 
-// semanticallyEqual tries the stricter comparison first, which is several times faster.
+// semanticallyEqual reports whether a and b are equal by the API's semantic rules. It tries the stricter
+// reflect.DeepEqual first, which is several times faster.
 func semanticallyEqual(a, b any) bool {
 	return reflect.DeepEqual(a, b) || apiequality.Semantic.DeepEqual(a, b)
 }
 
-// computeWithMemo checks that the groups that the manager remembers do not change what it reads or plans.
+// computeWithMemo computes a plan with the manager's plan.Memo, which remembers groups from earlier passes. It checks
+// that the Memo changes neither the plan nor the revisions that the manager has to read.
 func (m *manager) computeWithMemo(s state.Snapshot) plan.Plan {
 	unread := m.memo.Unread(s)
 	got := m.memo.Compute(s, m.sim.now)
@@ -76,7 +78,7 @@ func (m *manager) computeWithMemo(s state.Snapshot) plan.Plan {
 
 func equalPlans(a, b plan.Plan) bool { return reflect.DeepEqual(a, b) || render(a) == render(b) }
 
-// render formats a plan.
+// render formats a plan as text for comparisons and failure messages.
 func render(p plan.Plan) string {
 	out := ""
 	list := func(title string, actions []action.Action) {

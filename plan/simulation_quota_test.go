@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// quotaRounds is how many passes must have no effect under a quota before the result is checked, and
-// quotaWait the time between them.
+// quotaRounds is the number of consecutive rounds in which the Pods must not change before runUnderQuota checks the
+// result. quotaWait is the simulated time between two rounds.
 const (
 	quotaRounds = 8
 	quotaWait   = time.Minute
@@ -51,7 +51,8 @@ func (sim *simulation) runUnderQuota() {
 	sim.manager.trigger()
 }
 
-// checkQuota checks that a quota is not divided among groups of which none can run.
+// checkQuota checks that the Pod quota is not spread over several incomplete groups, and that as many groups as fit are
+// complete.
 func (sim *simulation) checkQuota() {
 	ms := sim.modelServing()
 	wanted := sim.revision(sim.updateHash())
@@ -101,8 +102,8 @@ func (sim *simulation) checkQuota() {
 	}
 }
 
-// hasPartition reports whether there is a partition. A group that could be recreated with another revision
-// does not release its quota.
+// hasPartition reports whether the spec has a nonzero partition for its groups or for any role. This matters under a
+// quota, because a group that could be recreated with another revision does not release its quota.
 func hasPartition(spec *workloadv1alpha1.ModelServingSpec) bool {
 	return scaled(groupPartition(spec), 1, true, 0) > 0 || slices.ContainsFunc(spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return r.Partition != nil && r.Partition.String() != "0"
@@ -117,7 +118,8 @@ func sizes(groups map[int][]*corev1.Pod) map[int]int {
 	return out
 }
 
-// checkQuotaRelease checks that only units without Ready Pods release their quota.
+// checkQuotaRelease checks that Gangway deletes a Pod to release quota only if the group or role replica being removed
+// has no Ready Pod.
 func (sim *simulation) checkQuotaRelease(pod *corev1.Pod) {
 	for _, p := range sim.manager.pass.snapshot.Pods {
 		if (unitOf(p) == unitOf(pod) || groupOf(p) == groupOf(pod) && sim.isGroupRemoved(originalLabel(p, names.LabelGroup), p)) && isReady(p) {

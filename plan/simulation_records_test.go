@@ -10,38 +10,42 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// groupRecord is the history of a ServingGroup that the invariants depend on.
+// groupRecord holds the history of one ServingGroup that the invariants depend on. updateRecords keeps it current as
+// the cluster changes.
 type groupRecord struct {
-	// available: every role has enough Ready role replicas. Enough is the smallest of the number at the time
-	// when the group was last complete, the number in its revision, and the number in the spec. A role that
-	// is scaled up therefore does not make the group unavailable. A group is complete when all of its role
-	// replicas are Ready, and as many as the spec of the last pass wants.
+	// available is true if every role has enough Ready replicas. Enough is the smallest of three numbers: the count
+	// when the group was last complete (baseline), the count in its revision, and the count in the spec. Scaling a role
+	// up therefore does not make the group unavailable. A group is complete when all of its role replicas are Ready,
+	// and it has as many as the last pass's spec wants.
 	available bool
-	// partial: each role has a Ready role replica. The planner can count such a group as available, but a
-	// rollout must not delete it as an unavailable one.
+	// partial is true if each role has at least one Ready replica. The planner may count such a group as available, but
+	// a rollout must not delete it on the grounds that it is unavailable.
 	partial  bool
 	baseline map[string]int
-	// failed: a Pod failed or was deleted by another client, and the group has not been complete since.
-	// Until then it is not available, even if each role has Ready role replicas.
+	// failed is true if a Pod failed or was deleted by another client, and the group has not been complete since. A
+	// failed group is not available, even if each role has Ready replicas.
 	failed bool
-	// wasUnavailable: the last pass that deleted Pods of it observed it as unavailable.
+	// wasUnavailable is true if the last pass that deleted or updated the group's Pods observed the group as
+	// unavailable.
 	wasUnavailable bool
-	// cause is why the group is unavailable: "fault", "user" or "gangway"; "" while it is available.
+	// cause is why the group is unavailable: "fault", "user" or "gangway". It is "" while the group is available.
 	cause string
-	// lostAt is the last resourceVersion of the cluster when the group became unavailable.
+	// lostAt is the cluster's latest resourceVersion at the time when the group became unavailable.
 	lostAt int
-	// lastPodGroup is the UID of the PodGroup of Pods that the status contains as removed.
+	// lastPodGroup is the UID of the group's PodGroup at the time when a removal of the whole group deleted its Pods.
+	// New Pods must not join that PodGroup.
 	lastPodGroup types.UID
-	// revision is that of the Pods that were created last.
+	// revision is the revision hash of the group's most recently created or updated Pods. It is "" if the next Pods may
+	// have another revision.
 	revision string
-	// revisionUnknown: no object shows the revision any more.
+	// revisionUnknown is true if the group's revision may no longer be recorded in any object.
 	revisionUnknown bool
-	// mayBeRemoved: the spec wants fewer groups than before. If the group has no Pods, it may have been
-	// removed.
+	// mayBeRemoved is true if the user has reduced the number of groups. If this group has no Pods, the scale-down may
+	// have removed it.
 	mayBeRemoved bool
-	// roles are the roles that the group has. Only a rollout removes one.
+	// roles contains the names of the group's roles. Only a rollout removes a role.
 	roles map[string]bool
-	// replicas are the role replicas, by ID.
+	// replicas contains the history of each role replica, keyed by its ID.
 	replicas map[string]*replicaRecord
 }
 
@@ -54,9 +58,10 @@ type replicaRecord struct {
 	cause          string
 	wasUnavailable bool
 	lostAt         int
-	// failed: one of its Pods had a fault, and the replica has not been available since.
+	// failed is true if one of the replica's Pods has failed, and the replica has not been available since.
 	failed bool
-	// strandedBy is the pass that decided its last deletion, if the replica had no partner left at that point.
+	// strandedBy is the pass that decided on the replica's last deletion, if the replica had no prefill or decode
+	// partner left at that point. Otherwise it is nil.
 	strandedBy *pass
 }
 
@@ -85,7 +90,8 @@ func sortByReplica(pods []*corev1.Pod) map[int]map[string]*roleReplicaPods {
 	return out
 }
 
-// newest returns the latest revision of a group. RoleRollingUpdate allows several.
+// newest returns the hash of the latest revision among a group's role replicas. With RoleRollingUpdate, a group can
+// contain several revisions.
 func (sim *simulation) newest(replicas map[string]*roleReplicaPods) string {
 	hash, number := "", int64(-1)
 	for _, r := range replicas {
@@ -114,7 +120,8 @@ func (sim *simulation) available(r *roleReplicaPods) bool {
 	return true
 }
 
-// updateRecords updates the records after a step. cause is the origin of the changes.
+// updateRecords updates the availability history of all groups after a step or a write. cause says who made the
+// changes: "fault", "user" or "gangway".
 func (sim *simulation) updateRecords(cause string) {
 	standing := sim.podsByReplica()
 	for g := range standing {
@@ -127,13 +134,13 @@ func (sim *simulation) updateRecords(cause string) {
 	}
 }
 
-// markFailed records that a Pod of a group failed.
+// markFailed records that a Pod has failed, which makes its group unavailable and allows recoveries of its role.
 func (sim *simulation) markFailed(pod *corev1.Pod) {
 	sim.markUnavailable(pod)
 	sim.failures.roles[originalLabel(pod, names.LabelRole)] = true
 }
 
-// markUnavailable records that a group has lost a Pod through no decision of Gangway.
+// markUnavailable records that a group has lost a Pod for a reason other than a decision by Gangway.
 func (sim *simulation) markUnavailable(pod *corev1.Pod) {
 	if a := sim.groups[groupOf(pod)]; a != nil {
 		a.failed = true
@@ -143,8 +150,8 @@ func (sim *simulation) markUnavailable(pod *corev1.Pod) {
 	}
 }
 
-// attributeTo returns the cause of an unavailability. If Gangway deleted a unit that was already
-// unavailable, the cause is a fault.
+// attributeTo returns the cause to record when a group or role replica becomes unavailable. If Gangway deleted it when
+// it already appeared to be unavailable, the cause is "fault".
 func attributeTo(cause string, free bool) string {
 	if cause == "gangway" && free {
 		return "fault"
@@ -227,7 +234,7 @@ func (sim *simulation) isComplete(ms *workloadv1alpha1.ModelServing, hash string
 	return ok
 }
 
-// hasNoPods reports whether a revision wants no Pods.
+// hasNoPods reports whether a revision is known and all of its roles have zero replicas.
 func (sim *simulation) hasNoPods(ms *workloadv1alpha1.ModelServing, hash string) bool {
 	t, ok := sim.template(hash)
 	for i := range t.Roles {
@@ -238,7 +245,8 @@ func (sim *simulation) hasNoPods(ms *workloadv1alpha1.ModelServing, hash string)
 	return ok
 }
 
-// isServing compares the Ready role replicas with the baseline.
+// isServing reports whether each role of the revision has enough Ready replicas in readyOf. A role needs its count in
+// baseline, or at least one replica, but never more than its revision or the spec wants.
 func (sim *simulation) isServing(ms *workloadv1alpha1.ModelServing, baseline map[string]int, hash string, readyOf map[string]int) bool {
 	t, ok := sim.template(hash)
 	if !ok {
@@ -257,7 +265,7 @@ func (sim *simulation) isServing(ms *workloadv1alpha1.ModelServing, baseline map
 	return true
 }
 
-// recordRoleReplicas records the number of role replicas that a pass has stored.
+// recordRoleReplicas records each role's replica count once a pass has stored the spec's counts.
 func (sim *simulation) recordRoleReplicas(spec *workloadv1alpha1.ModelServingSpec) {
 	for i := range spec.Template.Roles {
 		sim.roleReplicas[spec.Template.Roles[i].Name] = int(ptr.Deref(spec.Template.Roles[i].Replicas, 1))

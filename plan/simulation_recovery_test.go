@@ -14,19 +14,21 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// failures is what has failed in the cluster.
+// failures records what has failed in the cluster, so that the checks can tell which recoveries are justified and which
+// are required.
 type failures struct {
-	// units are the role replicas, as "group/id", with a failure since they were created, and the groups with
-	// a failure since they were complete.
+	// units contains the role replicas (as "group/id") that have failed since they were created, and the groups that
+	// have failed since they were last complete.
 	units map[string]bool
-	// recreated are the units whose Pods were all deleted and created again. The planner may observe the
-	// deletion until a pass observes the new Pods.
+	// recreated contains the role replicas whose Pods were all deleted and created again. The planner may still observe
+	// the deletion until a pass sees the new Pods.
 	recreated map[string]bool
-	// excused are the Pods whose deletion needs no recovery. The status forgets the removal of a Pod that cannot terminate.
+	// excused is true for the Pods whose deletion does not require a recovery. The simulation has to remember them,
+	// because the status drops the removal of a Pod that cannot terminate.
 	excused map[types.UID]bool
-	// roles are the roles of which some Pod has had a fault.
+	// roles contains the roles in which any Pod has failed.
 	roles map[string]bool
-	// toReplace maps the UIDs of Pods that a recovery must delete to the reason.
+	// toReplace maps the UID of each Pod that a recovery must delete to the reason why.
 	toReplace map[types.UID]string
 }
 
@@ -37,12 +39,13 @@ func newFailures() failures {
 	}
 }
 
-// unitOf returns the role replica of a Pod, as "group/id".
+// replicaKeyOf returns the key of a Pod's role replica, in the form "group/id".
 func unitOf(p *corev1.Pod) string {
 	return originalLabel(p, names.LabelGroup) + "/" + originalLabel(p, names.LabelRoleID)
 }
 
-// recordFailure records a failure of a role replica. The restart of a Pod that was never Ready is not one.
+// recordFailure records a failure of a Pod's role replica and group if isFailure is true. For example, the restart of a
+// Pod that was never Ready is not a failure.
 func (sim *simulation) recordFailure(pod *corev1.Pod, has bool) {
 	if has {
 		sim.failures.units[unitOf(pod)], sim.failures.units[originalLabel(pod, names.LabelGroup)] = true, true
@@ -50,8 +53,9 @@ func (sim *simulation) recordFailure(pod *corev1.Pod, has bool) {
 	}
 }
 
-// observeFailures records which Pods must be replaced because of the failures that a pass has observed: all of
-// the role replica or the group of a Pod that another client deleted or that is in phase Failed.
+// observeFailures records which Pods must be replaced because of the failures that a pass has observed. A failure is a
+// Pod that another client deleted or that is in phase Failed. Depending on the recovery policy, the Pod's whole role
+// replica or group must be replaced.
 func (sim *simulation) observeFailures(p *pass) {
 	ms := p.snapshot.ModelServing
 	policy := ms.Spec.RecoveryPolicy
@@ -64,14 +68,14 @@ func (sim *simulation) observeFailures(p *pass) {
 		}
 	}
 	for _, pod := range p.snapshot.Pods {
-		// A hold can cancel the removal of a Pod that is not terminating yet.
+		// A held rollout can cancel the removal of a Pod that is not terminating yet.
 		sim.failures.excused[pod.UID] = isRemoving(&p.observed.Status, pod) || pod.DeletionTimestamp != nil && sim.failures.excused[pod.UID]
 	}
 	if !semanticallyEqual(p.observed.Status, p.plan.Status) {
 		return // The pass may fail to record what it has seen.
 	}
 	if !podreport.LoadQueryTime(p.plan.Status.Conditions).IsZero() {
-		return // The pass decides nothing, and the scale-down that it waits for may remove the failed replica.
+		return // The pass is waiting for a load query and decides nothing. The pending scale-down may remove the failed replica.
 	}
 	for _, failed := range p.snapshot.Pods {
 		deleted := failed.DeletionTimestamp != nil
@@ -80,7 +84,7 @@ func (sim *simulation) observeFailures(p *pass) {
 			continue // Gangway is deleting it, or the role replica is not wanted any more.
 		}
 		if sim.kueue.history.evictedPods[failed.UID] {
-			continue // Kueue deletes all Pods that have to go.
+			continue // Kueue itself deletes all Pods that the eviction affects.
 		}
 		if exceptHiddenLoss.Applies(sim.isLossHidden(p, failed)) {
 			sim.failures.excused[failed.UID] = true
@@ -98,8 +102,9 @@ func (sim *simulation) observeFailures(p *pass) {
 	}
 }
 
-// isLossHidden reports whether a pass cannot tell who deleted a Pod. Once the Pod is stuck, only the number of complete replicas
-// shows that, and a replica that was created meanwhile makes up for the loss. Gangway then replaces just the Pod's role replica.
+// isLossHidden reports whether a pass cannot tell who deleted a Pod. Once the Pod is stuck in Terminating, only the
+// number of complete replicas reveals the loss, and a replica that was created in the meantime hides it. Gangway then
+// replaces only the Pod's role replica.
 func (sim *simulation) isLossHidden(p *pass, pod *corev1.Pod) bool {
 	if pod.DeletionTimestamp == nil || p.startedAt.Sub(pod.DeletionTimestamp.Time) < stopTime {
 		return false
@@ -125,7 +130,8 @@ func (sim *simulation) isOverdue(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp != nil && sim.now.Sub(pod.DeletionTimestamp.Time) >= stopTime
 }
 
-// isWhole reports whether the entry and all workers of a role replica exist.
+// hasAllPods reports whether a role replica's entry Pod and all of its workers exist and are not terminating. They need
+// not be Ready.
 func (sim *simulation) isWhole(r *roleReplicaPods) bool {
 	t, ok := sim.template(r.hash)
 	role, _ := t.Role(r.role)
@@ -133,7 +139,7 @@ func (sim *simulation) isWhole(r *roleReplicaPods) bool {
 		!slices.ContainsFunc(r.pods, func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil })
 }
 
-// isRemoving reports whether the status contains the removal of a Pod.
+// isRemoving reports whether an entry of status.removals covers a Pod.
 func isRemoving(status *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bool {
 	for _, r := range status.Removals {
 		if r.Group == originalLabel(pod, names.LabelGroup) && (r.RoleID == "" || r.RoleID == originalLabel(pod, names.LabelRoleID)) &&
@@ -144,7 +150,7 @@ func isRemoving(status *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bo
 	return false
 }
 
-// checkRecoveries checks that a pass recovers only units that have failed.
+// checkRecoveries checks that a pass recovers only groups and role replicas that have failed.
 func (sim *simulation) checkRecoveries(p *pass) {
 	sim.checkHangs(p)
 	for _, sequence := range p.plan.Sequences {
@@ -176,11 +182,11 @@ func (sim *simulation) isRecoveryJustified(p *pass, pod *corev1.Pod) bool {
 		exceptLookalike.Applies(!hasFailed && sim.looksLikeFailedReplica(p, pod, wholeGroup)) || hasFailed
 }
 
-// looksLikeFailedReplica reports whether the role replica of a Pod or, with wholeGroup, another one of its group could be mistaken for
-// a replica that has failed.
+// looksLikeFailedReplica reports whether the planner could mistake a Pod's role replica for a replica that has failed.
+// If wholeGroup is true, it considers every replica in the Pod's group.
 func (sim *simulation) looksLikeFailedReplica(p *pass, pod *corev1.Pod, wholeGroup bool) bool {
-	// When several replicas of a role lack Pods, the planner cannot know which of them lost one unobserved. It
-	// must choose one that looks as if it had been complete.
+	// When several replicas of a role lack Pods, the planner cannot know which replica lost a Pod while it was not
+	// watching. It must choose a replica that looks as if it had been complete.
 	observed := sim.byReplica(p.snapshot.Pods)
 	for id, replica := range observed[groupOf(pod)] {
 		if !wholeGroup && id != originalLabel(pod, names.LabelRoleID) {
@@ -197,7 +203,8 @@ func (sim *simulation) looksLikeFailedReplica(p *pass, pod *corev1.Pod, wholeGro
 	return false
 }
 
-// wasReady returns 2 if a Pod of a role replica has been Ready, 1 if it only has Pods, and 0 if it has none.
+// readinessRank ranks how far a role replica has come: 2 if one of its Pods has been Ready, 1 if it merely has Pods,
+// and 0 if it has none.
 func (sim *simulation) wasReady(r *roleReplicaPods) int {
 	if r == nil {
 		return 0

@@ -20,12 +20,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// standInStep carries out the steps that lead to stand-ins, and reports whether f is one.
+// replacementStep carries out f if it is one of the steps below, which lead to replacement replicas, and reports
+// whether it was.
 //
-//	drain NODE groups|roles   cordon it, and try once to evict its Pods, with all groups or all role replicas as the minimum
-//	uncordon NODE
-//	stick POD                 it never stops, unlike one that only hangs until its grace period ends
-//	end POD                   its container ends, and has restartPolicy Never
+//	drain NODE groups|roles   cordon the node, and try once to evict its Pods, with all groups or all role replicas as the minimum
+//	uncordon NODE             make the node schedulable again
+//	stick POD                 the Pod never terminates, unlike a hung Pod, which terminates after its grace period
+//	end POD                   the Pod's container exits, and its restartPolicy is Never
 func (sim *simulation) standInStep(f []string) bool {
 	switch pod := sim.pod(f[len(f)-1]); f[0] {
 	case "drain", "uncordon":
@@ -58,7 +59,8 @@ func (sim *simulation) standInStep(f []string) bool {
 	return true
 }
 
-// drainPod does what the webhook and the API server do with an eviction from a cordoned node.
+// drainPod simulates how the webhook and the API server handle an eviction from a cordoned node. If ofRoles is true,
+// all role replicas must stay available, and otherwise all groups must.
 func (sim *simulation) drainPod(pod *corev1.Pod, ofRoles bool) {
 	ms := sim.modelServing()
 	s := state.Snapshot{ModelServing: ms, Pods: sim.ownedPods()}
@@ -87,11 +89,12 @@ func (sim *simulation) drainPod(pod *corev1.Pod, ofRoles bool) {
 	})
 }
 
-// stopTime is how long after its grace period a Pod counts as stuck.
+// stopTime is how long after the end of its grace period a terminating Pod counts as stuck.
 const stopTime = 15 * time.Second
 
-// killOverduePods does what a kubelet does at the end of a grace period, unless the Pod is stuck. It happens before a pass,
-// which would otherwise take a late step of the simulation for a Pod that cannot stop.
+// killOverduePods removes the Pods whose grace period is long over, as a kubelet does, unless they are stuck or on an
+// unreachable node. It runs before each pass, which would otherwise mistake a late "terminated" step for a Pod that
+// cannot stop.
 func (sim *simulation) killOverduePods() {
 	s := sim.stores[pods]
 	isOverdue := func(o action.Object) bool {
@@ -111,7 +114,8 @@ func (sim *simulation) killOverduePods() {
 	}
 }
 
-// positionOf returns the position of a role replica or, with roleID "", a group.
+// positionOf returns the ordinal that partitions and scaling use for a role replica or, if roleID is "", for a group. A
+// replacement has the position of its original, and anything else has its own ordinal.
 func (sim *simulation) positionOf(group int, roleID string, ordinal int) int {
 	all := sim.modelServing().Status.StandIns
 	if p := sim.manager.pass; p != nil {
@@ -137,8 +141,9 @@ func (sim *simulation) replicaPosition(p *corev1.Pod) int {
 	return sim.positionOf(groupOf(p), originalLabel(p, names.LabelRoleID), replicaOf(p))
 }
 
-// TestStandIns drains nodes and lets Pods get stuck, also in a canary, a pause or a rollout, while the manager restarts at
-// any write. It counts by itself, and knows nothing of positions.
+// TestStandIns tests replacement replicas. It drains nodes and lets Pods get stuck, including during a canary, a pause
+// or a rollout, while the manager may restart at any write. The test counts Pods and replicas itself, and does not rely
+// on the positions in the status.
 func TestStandIns(t *testing.T) { runGenerator(t) }
 
 const endsWithStandIn = "a stand-in at the end"
@@ -155,9 +160,10 @@ func runStandIns(g *generator) ([]string, error) {
 type standInCluster struct {
 	*scriptedCluster
 	g *generator
-	// level is that of the evictions; "" in a cluster whose Pods get stuck instead.
+	// level is the level at which drains keep a minimum: "groups" or "roles". It is "" if the run gets Pods stuck
+	// instead of draining nodes.
 	level string
-	// change is what has happened to the template: "", "canary", "paused" or "rollout".
+	// change is the template change that is in progress during the run: "" (none), "canary", "paused" or "rollout".
 	change         string
 	groups, copies int
 }
@@ -174,7 +180,7 @@ func newStandInCluster(g *generator) *standInCluster {
 	return c
 }
 
-// prepare lets the model serve with a surge, and then changes its template.
+// prepare allows a surge, runs the model until it serves, and then applies the template change in c.change.
 func (c *standInCluster) prepare() {
 	c.do("set maxUnavailable 0", "set maxSurge 1")
 	partition := "set partition 1"
@@ -255,7 +261,8 @@ func (c *standInCluster) countReady(image string) (n int) {
 	return n
 }
 
-// checkCapacity checks that drains keep their minimum, and stay within maxSurge.
+// checkCapacity checks that node drains keep the minimum number of groups or role replicas, and that replacements stay
+// within maxSurge.
 func (c *standInCluster) checkCapacity() {
 	live, full := c.liveCapacity(), 0
 	for _, whole := range live.whole {

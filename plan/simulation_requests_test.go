@@ -14,29 +14,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Behind Gangway's own Gateway, requests take any time, and the promise holds for them up to a limit. The data planes
-// send requests to a Pod until they have confirmed its drain, and the control plane can fall silent.
+// This file simulates Gangway's own Gateway. Behind it, a request can take any length of time, and Gangway must not
+// interrupt the request until the drain limit is reached. The proxy Pods send requests to a Pod until they have
+// confirmed its drain, and the control plane can stop reporting.
 
 const (
 	// maxDrainTime is the default of gatewayRef.maxDrainSeconds.
 	maxDrainTime = 10 * time.Minute
-	// shortGap is the longest silence of the control plane that must cut no request.
+	// shortGap is the longest gap in the control plane's reports that must not lead to an interrupted request.
 	shortGap = 40 * time.Second
 )
 
-// ownGateway is the zero value until the step "gateway".
+// ownGateway is the simulated state of Gangway's own Gateway: its last report, and the open requests and failures that
+// it reports on. It is the zero value until the step "gateway".
 type ownGateway struct {
 	report *podreport.Report
 	silent bool
-	// streams has the end of the last request of each Pod.
+	// streams records when each Pod's last open request ends.
 	streams map[types.UID]time.Time
-	// frozen has the Pods whose engines hang, with the count of their restarts then.
+	// frozen maps each Pod whose engine hangs to its restart count at the time when the hang began.
 	frozen map[types.UID]int32
-	// failure is what the step "contradict" has shown.
+	// failure is the revision failure that the step "contradict" or "suspect" has reported, or nil.
 	failure *podreport.Failure
 }
 
-// withOwnGateway adds the steps of a Gateway to those of a cluster.
+// withOwnGateway wraps the step source next, and mixes in random steps of Gangway's own Gateway while the model has a
+// gatewayRef.
 func withOwnGateway(seed uint64, next func(*simulation) string) func(*simulation) string {
 	r := rand.New(rand.NewPCG(seed, 5))
 	return func(sim *simulation) string {
@@ -58,12 +61,13 @@ func withOwnGateway(seed uint64, next func(*simulation) string) func(*simulation
 	}
 }
 
-// gatewayStep reports false for the steps of others.
+// gatewayStep carries out f if it is a step of Gangway's own Gateway, and reports whether it was.
 func (sim *simulation) gatewayStep(f []string) bool {
 	g := &sim.gateway
 	switch f[0] {
 	case "gateway":
-		// The promise begins once the manager can know of the Gateway.
+		// Finish the running pass first, because the invariant applies only once the manager can know about the
+		// Gateway.
 		if sim.manager.pass != nil {
 			sim.finishPass()
 		}
@@ -102,7 +106,8 @@ func (sim *simulation) openStreams(duration string) {
 	}
 }
 
-// reportRequests does what the control plane does.
+// reportRequests simulates a report from the Gateway's control plane, with the open requests of draining Pods, hung
+// engines, revision failures and the load query result. It does nothing while the control plane is silent.
 func (sim *simulation) reportRequests() {
 	g := &sim.gateway
 	if g.report == nil || g.silent {
@@ -129,7 +134,8 @@ func (sim *simulation) reportRequests() {
 	g.report = report
 }
 
-// drainBegan returns when a Pod lost its label; now if it has not.
+// drainBegan returns the time at which a Pod lost its serving label and began to drain, or the current time if it has
+// not.
 func (sim *simulation) drainBegan(p *corev1.Pod) time.Time {
 	if since, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil]); err == nil {
 		return since
@@ -137,7 +143,7 @@ func (sim *simulation) drainBegan(p *corev1.Pod) time.Time {
 	return sim.now
 }
 
-// checkRequests checks that the deletion or the update of a Pod cuts no request that passes it.
+// checkRequests checks that deleting or updating a Pod does not interrupt an open request that passes through the Pod.
 func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 	g, p := &sim.gateway, sim.manager.pass
 	ms := p.snapshot.ModelServing
@@ -145,7 +151,7 @@ func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 		return
 	}
 	for _, entry := range sim.ownedPods() {
-		// A worker stops after its own entry, and no request reaches it then.
+		// A worker stops after its own entry Pod, and by then requests no longer reach it.
 		isBehind := isEntry(pod) && groupOf(entry) == groupOf(pod) && isFront(ms, entry) && originalLabel(entry, names.LabelRole) != originalLabel(pod, names.LabelRole)
 		passes := unitOf(entry) == unitOf(pod) || isBehind && isStopping(&p.plan.Status, entry)
 		since := sim.drainBegan(entry)
@@ -160,7 +166,8 @@ func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 	}
 }
 
-// checkHook checks that an entry Pod keeps its hook for the requests that pass elsewhere, unless its drain has reached the limit.
+// checkHook checks that a drained entry Pod is deleted with its full grace period, unless the drain has reached its
+// limit. The preStop hook needs that time for requests that bypass the Gateway.
 func (sim *simulation) checkHook(pod *corev1.Pod, a action.Action) {
 	p := sim.manager.pass
 	_, isReported := p.report.Left(pod)

@@ -16,7 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// template decodes the revision with that hash. It also returns one that no longer exists.
+// template returns the decoded revision with the given hash, and whether it is known. A revision that was decoded
+// earlier stays known after it is deleted.
 func (sim *simulation) template(hash string) (decodedRevision, bool) {
 	rev, known := sim.revision(hash), sim.templates[hash]
 	if rev == nil || known.version == rev.ResourceVersion {
@@ -31,15 +32,16 @@ func (sim *simulation) template(hash string) (decodedRevision, bool) {
 	return sim.templates[hash], true
 }
 
-// decodedRevision is a decoded ControllerRevision of a certain resourceVersion.
+// decodedRevision is a decoded ControllerRevision, together with its revision number and the resourceVersion that was
+// decoded.
 type decodedRevision struct {
 	revision.Template
 	number  int64
 	version string
 }
 
-// damageRevision makes another client delete or change a ControllerRevision that Pods have. Only the labels
-// of older ones are changed: their content exists nowhere else.
+// damageRevision lets another client delete or change a ControllerRevision that Pods use. An empty hash means the
+// update revision. Older revisions can only lose their label, because their content exists nowhere else.
 func (sim *simulation) damageRevision(how, hash string) {
 	if hash == "" {
 		hash = sim.updateHash()
@@ -93,9 +95,9 @@ func (sim *simulation) updateHash() string {
 	return update.Labels[names.LabelRevision]
 }
 
-// repairRevisions ends the deletion of terminating ControllerRevisions. Then it creates the damaged ones again
-// that the manager cannot create, because they no longer match the spec. keep is the hash of one that the
-// manager creates.
+// repairRevisions completes the deletion of terminating ControllerRevisions. It then recreates the damaged revisions
+// that the manager cannot recreate, because they no longer match the spec. keep is the hash of a revision to leave for
+// the manager to recreate.
 func (sim *simulation) repairRevisions(keep string) {
 	live := sim.stores[revisions].objects
 	for _, name := range slices.Sorted(maps.Keys(live)) {
@@ -114,9 +116,9 @@ func (sim *simulation) repairRevisions(keep string) {
 	}
 }
 
-// createRevision does what controllers/apply does to create a ControllerRevision: when an object of another
-// owner has the name, it uses another name with the same hash. A revision that was rebuilt from Pods has the
-// number 0, and yields to the original.
+// createRevision creates a ControllerRevision as controllers/apply does. If another owner's object has the name, it
+// uses an alternative name with the same hash. A revision that was rebuilt from Pods has the number 0, and an existing
+// original takes precedence over it.
 func (sim *simulation) createRevision(wanted *appsv1.ControllerRevision, owner types.UID) response {
 	rev := wanted.DeepCopy()
 	for n := 1; ; n++ {

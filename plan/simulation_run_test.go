@@ -14,11 +14,13 @@ import (
 
 const (
 	maxRounds = 400
-	// maxIdleRequeues is how many passes in a row that write nothing a manager may request.
+	// maxIdleRequeues is the number of consecutive requeues without a write after which run treats the cluster as being
+	// at rest.
 	maxIdleRequeues = 30
 )
 
-// converge repairs the cluster, runs it until nothing changes any more and checks the result.
+// converge repairs all failures, runs the cluster until nothing changes any more, and checks that it matches the spec.
+// If a quota or a GPU limit is set, converge first checks the result under that limit and then lifts it.
 func (sim *simulation) converge() {
 	if sim.turn != "" {
 		sim.step("turn awake")
@@ -35,9 +37,9 @@ func (sim *simulation) converge() {
 	sim.run(sim.repair, sim.checkConverged)
 }
 
-// run continues until nothing changes any more. There are no new faults: kubelets do their work, caches
-// receive all events, and only those and the manager's own requests trigger a pass. Each round starts with
-// repair; check is called at the end.
+// run runs the cluster in rounds until nothing changes any more. It injects no new failures: the kubelets do their
+// work, the caches receive all events, and a pass runs only when it is due. When the cluster is idle, the clock jumps
+// to the manager's requeue time. run calls heal at the start of each round, and calls checkAtRest and check at the end.
 func (sim *simulation) run(heal, check func()) {
 	idle := 0
 	for range maxRounds {
@@ -73,7 +75,7 @@ func (sim *simulation) run(heal, check func()) {
 	sim.violate("no convergence after %d rounds; the last plan:\n%s", maxRounds, sim.lastPlan())
 }
 
-// finishPass carries out the rest of the running pass, or a new one.
+// finishPass applies the remaining writes of the running pass. If no pass is running, it runs a whole new pass.
 func (sim *simulation) finishPass() {
 	sim.manager.startPass()
 	for sim.manager.pass != nil && sim.violation == nil {
@@ -81,7 +83,7 @@ func (sim *simulation) finishPass() {
 	}
 }
 
-// syncCaches delivers all events, and reports whether there were any.
+// syncCaches delivers all pending events to the manager's caches, and reports whether there were any.
 func (sim *simulation) syncCaches() (moved bool) {
 	for _, k := range slices.Concat(kinds, []kind{workloads}) {
 		if sim.stores[k].sync(sim.stores[k].pending()) {
@@ -138,10 +140,10 @@ func (sim *simulation) repairFaults() {
 		switch {
 		case !controlledBy(p, ms.UID):
 			sim.stores[pods].remove(name)
-			// The manager does not watch Pods of other owners; it retries with a back-off.
+			// The manager does not watch other owners' Pods, so simulate its retry after a backoff.
 			sim.manager.trigger()
 		case !sim.reachable(p) && p.Spec.NodeName != "" && p.DeletionTimestamp == nil:
-			// The node controller evicts it.
+			// The node controller evicts Pods from an unreachable node.
 			sim.markFailed(p)
 			sim.recordFailure(p, true)
 			sim.delete(pods, p, false)
@@ -166,7 +168,8 @@ func (sim *simulation) unblockRollout() {
 	}
 }
 
-// runKubelets takes the next step in the life of each Pod, including Kueue's part in it, and reports whether there was any.
+// runKubelets lets Kueue act once, advances each Pod by one stage of its lifecycle, and reports whether anything
+// changed.
 func (sim *simulation) runKubelets() bool {
 	moved := sim.runKueue()
 	for _, p := range sim.ownedPods() {
@@ -177,7 +180,7 @@ func (sim *simulation) runKubelets() bool {
 		case p.Spec.NodeName == "":
 			sim.changePod("start", p)
 		case p.Status.Phase == corev1.PodPending && hasBrokenImage(p):
-			// Its image cannot be pulled.
+			// The Pod stays Pending, because its image cannot be pulled.
 		case !isReady(p):
 			sim.changePod("ready", p)
 		}

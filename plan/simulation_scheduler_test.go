@@ -14,8 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// With the step "gpus N", each Pod needs one of N GPUs, and holds it until it no longer exists. The scheduler places
-// gangs as Volcano does, but has no priorities: free GPUs go to the group that asks first.
+// This file simulates the scheduler when GPUs are limited. After the step "gpus N", each Pod needs one of N GPUs, and
+// keeps it until the Pod fails or no longer exists. The scheduler places gangs as Volcano does, but has no priorities:
+// free GPUs go to the group that asks first.
 
 func (sim *simulation) freeGPUs() int {
 	free := sim.gpus
@@ -27,7 +28,7 @@ func (sim *simulation) freeGPUs() int {
 	return free
 }
 
-// schedule places what fits of a group, and marks the rest as unschedulable.
+// schedule binds a group's pending Pods as far as they fit, and marks the other pending Pods as unschedulable.
 func (sim *simulation) schedule(group int) {
 	replicas := sim.podsByReplica()[group]
 	placed := sim.place(group, replicas)
@@ -49,7 +50,8 @@ func (r *roleReplicaPods) pending() []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(r.pods), func(p *corev1.Pod) bool { return p.Spec.NodeName != "" })
 }
 
-// place returns the Pods to bind: nothing unless the minimum of the gang fits, and then whole role replicas.
+// place returns the pending Pods of a group that can be bound. It returns nothing unless the gang's minimum fits, and
+// adds further role replicas only if all of their Pods fit.
 func (sim *simulation) place(group int, replicas map[string]*roleReplicaPods) (placed []*corev1.Pod) {
 	lacking := map[string]int{}
 	pg, _ := sim.stores[podGroups].objects[names.Group(modelServingName, group)].(*schedulingv1beta1.PodGroup)
@@ -101,7 +103,7 @@ func (sim *simulation) bind(pod *corev1.Pod) {
 	})
 }
 
-// scheduledReplicas returns how many role replicas of a group have nodes, by role.
+// scheduledReplicas returns, for each role, the number of replicas in a group whose Pods all have nodes.
 func (sim *simulation) scheduledReplicas(all []*corev1.Pod, group int) map[string]int {
 	scheduled := map[string]int{}
 	for _, r := range sim.byReplica(all)[group] {
@@ -112,8 +114,8 @@ func (sim *simulation) scheduledReplicas(all []*corev1.Pod, group int) map[strin
 	return scheduled
 }
 
-// confirmCapacity does what controllers/gather does before a move. The simulation limits only the total number of GPUs, so every
-// node has capacity unless all GPUs are in use.
+// confirmCapacity checks whether a failing replica fits on another node, as controllers/gather does before a move. The
+// simulation limits only the total number of GPUs, so every node has capacity unless all GPUs are in use.
 func (sim *simulation) confirmCapacity(s *state.Snapshot) {
 	read := func() (estimate.View, error) {
 		if sim.gpus > 0 && sim.freeGPUs() <= 0 {

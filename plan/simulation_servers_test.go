@@ -20,11 +20,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Whatever counts as serving can answer a request. Revisions differ in their weights, name and port here, and the checks
-// read these from the Pods, as an engine would. They use nothing of the planner. Both roles always get new weights together,
-// so a cache is of use to a decode server exactly if a prefill server with its weights has computed it.
+// This file checks that everything that counts as serving can really respond to a request. Here, revisions differ in
+// their weights, model name and port. The checks read these from the Pods, as an engine would, and do not rely on the
+// planner. The prefill and decode roles always get new weights together, so a decode server can use a KV cache exactly
+// if a prefill server with the same weights computed it.
 
-// weightsOf returns what a Pod loads; "" if nothing says so.
+// weightsOf returns the model or the path of the weights that a Pod loads, or "" if the Pod does not specify any.
 func weightsOf(p *corev1.Pod) string {
 	if command := p.Spec.Containers[0].Command; len(command) > 2 && command[2] != "$(MODEL_PATH)" {
 		return command[2]
@@ -32,7 +33,7 @@ func weightsOf(p *corev1.Pod) string {
 	return modelPath(p)
 }
 
-// flagOf returns the value of a flag of the engine; "" for none.
+// flagOf returns the value of an engine flag in a Pod's arguments, or "" if the flag is not set.
 func flagOf(p *corev1.Pod, flag string) string {
 	for _, arg := range p.Spec.Containers[0].Args {
 		if value, found := strings.CutPrefix(arg, flag+"="); found {
@@ -46,7 +47,8 @@ func sharesCache(a, b *corev1.Pod) bool {
 	return weightsOf(a) == weightsOf(b) || weightsOf(a) == "" || weightsOf(b) == ""
 }
 
-// lacksPartner reports whether an entry Pod needs a server of the other role, and can use none of those among the whole ones.
+// lacksPartner reports whether a prefill or decode entry Pod needs a server of the other role, and its group has such
+// servers, but only with other weights. complete contains the entry Pods of the complete role replicas.
 func (sim *simulation) lacksPartner(ms *workloadv1alpha1.ModelServing, p *corev1.Pod, whole []*corev1.Pod) bool {
 	roles := prefilldecode.Of(ms)
 	other := map[string]string{roles.PrefillRole: roles.DecodeRole, roles.DecodeRole: roles.PrefillRole}[originalLabel(p, names.LabelRole)]
@@ -60,8 +62,8 @@ func (sim *simulation) lacksPartner(ms *workloadv1alpha1.ModelServing, p *corev1
 	return slices.ContainsFunc(whole, isCandidate) && !slices.ContainsFunc(whole, isPartner)
 }
 
-// hasTwoWeights reports whether the Pods of a group of a model with prefill and decode differ in their weights, from each
-// other or from the spec.
+// hasTwoWeights reports whether the Pods in a group of a prefill/decode model load different weights from each other or
+// from the spec.
 func hasTwoWeights(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, group int) bool {
 	if prefilldecode.Of(ms).Protocol == "" {
 		return false
@@ -80,13 +82,15 @@ func hasWantedWeights(ms *workloadv1alpha1.ModelServing, p *corev1.Pod) bool {
 	return strings.Contains(weightsOf(p), wanted)
 }
 
-// isStranded reports whether the role replica of a Pod is of no use because of its weights: no server of the other role
-// that stays has them.
+// isStranded reports whether a Pod's prefill or decode replica is useless because of its weights. That is the case if
+// the group has two sets of weights, and no server of the other role that remains after the plan has the replica's
+// weights.
 func (sim *simulation) isStranded(s *state.Snapshot, planned *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bool {
 	return sim.isStrandedWithout(s, pod, func(p *corev1.Pod) bool { return isStopping(planned, p) })
 }
 
-// lacksWorkingPartner is like isStranded, but ignores the partners that do not serve requests.
+// lacksWorkingPartner reports whether a Pod's prefill or decode replica has no remaining partner with its weights, like
+// isStranded, but does not count unresponsive partners.
 func (sim *simulation) lacksWorkingPartner(p *pass, pod *corev1.Pod) bool {
 	return sim.isStrandedWithout(&p.snapshot, pod, func(other *corev1.Pod) bool { return isStopping(&p.plan.Status, other) || p.isUnresponsive(other) })
 }
@@ -108,7 +112,8 @@ func hasSplitGroup(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod) bool {
 	return prefilldecode.Of(ms).Protocol != "" && slices.ContainsFunc(all, func(p *corev1.Pod) bool { return isEntry(p) && hasTwoWeights(ms, all, groupOf(p)) })
 }
 
-// listen gives the cluster a Gateway with a controller. Its HTTPRoute is written at once, and has no cache.
+// listen adds a Gateway with the given controller name to the cluster. The model's HTTPRoute has no cache, so the
+// manager sees its writes immediately.
 func (sim *simulation) listen(controller string) {
 	sim.controller = gatewayv1.GatewayController(controller)
 	sim.manager.trigger()
@@ -135,14 +140,15 @@ func (sim *simulation) writeRoute(verb action.Verb, route *gatewayv1.HTTPRoute) 
 	sim.manager.trigger()
 }
 
-// isRouted reports whether the HTTPRoute takes requests for a name.
+// isRouted reports whether the HTTPRoute matches requests for a model name.
 func (sim *simulation) isRouted(name string) bool {
 	return slices.ContainsFunc(sim.httpRoute.Spec.Rules, func(r gatewayv1.HTTPRouteRule) bool {
 		return slices.ContainsFunc(r.Matches, func(m gatewayv1.HTTPRouteMatch) bool { return len(m.Headers) == 0 || m.Headers[0].Value == name })
 	})
 }
 
-// isReached reports whether the Gateway sends requests to the port on which a Pod listens. Only Gangway's own knows the Pod.
+// isReached reports whether the Gateway sends requests to the port on which a Pod listens. Only Gangway's own Gateway
+// knows each Pod's port. Other Gateways use the Service's target port.
 func (sim *simulation) isReached(p *corev1.Pod) bool {
 	if sim.controller == "" || sim.controller == names.GatewayController || flagOf(p, "--port") == "" {
 		return true
@@ -163,8 +169,8 @@ func (sim *simulation) reachedGroups(c capacity) (n int) {
 	return n
 }
 
-// checkNamesAtRest checks that clients can ask each server that gets requests by its name, and that the HTTPRoute has no
-// name that neither the spec nor a Pod has.
+// checkNamesAtRest checks that the HTTPRoute matches the model name of every server that receives requests, and that it
+// does not keep a name that is neither in the spec nor served by a Pod.
 func (sim *simulation) checkNamesAtRest() {
 	if sim.httpRoute == nil {
 		return
@@ -190,7 +196,8 @@ func (sim *simulation) checkNamesAtRest() {
 	}
 }
 
-// recordNames notes the Pods whose name the HTTPRoute has had while they existed. The default of a host owns no names.
+// recordNames records the Pods whose served model name is currently in the HTTPRoute. A route that is its host's
+// default matches any name and owns none, so it clears the record.
 func (sim *simulation) recordNames() {
 	if isDefault := sim.httpRoute == nil || sim.isRouted("any"); isDefault {
 		clear(sim.routedSince)
@@ -201,8 +208,9 @@ func (sim *simulation) recordNames() {
 	}
 }
 
-// checkAnswers checks a plan against the Pods that it could see: its status counts no group that cannot answer, and its
-// rollout takes no more working servers from a group that goes on serving than their role allows.
+// checkPrefillDecodePairs checks a plan for a prefill/decode model with two sets of weights, against the Pods that the
+// pass could see. The status must not count a group that cannot respond. In a group that keeps serving, the rollout
+// must not stop more working servers than their role's budget allows.
 func (sim *simulation) checkAnswers(p *pass) {
 	ms, planned := p.withoutCanceledSteps(), &p.plan.Status
 	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation {
@@ -222,8 +230,8 @@ func (sim *simulation) checkAnswers(p *pass) {
 	}
 }
 
-// countWeights returns how many different weights the spec and the Pods of a group have. With three, a role can have no replica to
-// spare for the newest, and the budget of groups applies instead.
+// countWeights returns the number of different weights in the spec and in a group's Pods. With three sets of weights, a
+// role may have no replica to spare for the newest, so the budget for groups applies instead.
 func countWeights(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, group int) int {
 	older := map[string]bool{}
 	for _, p := range all {
@@ -268,8 +276,9 @@ func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
 	}
 }
 
-// onlyPartnerIn returns a test for the only server of a group that has the spec's weights and another role than the given one. If the
-// rollout has to replace that server too, waiting would not give its partners another one.
+// onlyPartnerIn returns a predicate that matches a group's only server with the spec's weights outside the given role,
+// if the pass stops that server. When the rollout has to replace that server too, waiting would not give the role
+// another partner.
 func (p *pass) onlyPartnerIn(g int, role string) func(*corev1.Pod) bool {
 	isPartner := func(pod *corev1.Pod) bool {
 		return groupOf(pod) == g && isEntry(pod) && originalLabel(pod, names.LabelRole) != role && hasWantedWeights(p.snapshot.ModelServing, pod)
@@ -280,8 +289,8 @@ func (p *pass) onlyPartnerIn(g int, role string) func(*corev1.Pod) bool {
 	}
 }
 
-// hasOnlyNewPartners reports whether a rollout is held after all partners of a role in a group got new weights. A replica with the
-// old weights could not serve there.
+// hasOnlyNewPartners reports whether the rollout is held after all prefill or decode partners of a role in a group got
+// the new weights. A replica with the old weights could not serve in that group.
 func (p *pass) hasOnlyNewPartners(g int, role string) bool {
 	ms := p.snapshot.ModelServing
 	isPartner := func(pod *corev1.Pod) bool { return groupOf(pod) == g && originalLabel(pod, names.LabelRole) != role }
@@ -322,7 +331,8 @@ func (sim *simulation) isChargedToGroups(p *pass, g int) bool {
 
 var servedNames = []string{"first", "second", "third"}
 
-// serversHeader draws a busy cluster whose edits change what the Pods serve. In most, role b is the prefill role of a.
+// serversHeader returns a random script header, and queues the opening steps, for a run whose edits change the weights,
+// the model name and the port. In most runs, role b is the prefill role for role a.
 func (g *generator) serversHeader() string {
 	header := fmt.Sprintf("cluster type=%s replicas=%d roles=a:%s,b:%s route=30 method=%s recovery=%s minReady=%s", g.Pick("role", "role", "role", "group"),
 		1+g.IntN(3), g.Pick("1:0", "2:0", "4:0", "1:1"), g.Pick("1:0", "1:0", "2:0", "3:0", "2:1"),
@@ -374,7 +384,7 @@ func (g *generator) serversStep(sim *simulation) string {
 	}
 }
 
-// TestSimulationWithOtherServers is TestSimulation with a user who changes the weights, the name and the port of a model.
+// TestSimulationWithOtherServers runs random clusters in which a user changes the model's weights, name and port.
 func TestSimulationWithOtherServers(t *testing.T) { runGenerator(t) }
 
 func runWithOtherServers(g *generator) ([]string, error) {

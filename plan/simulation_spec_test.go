@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// makeModelServing returns the cluster and the ModelServing that the header of a script describes.
+// makeModelServing parses a script header. It returns the ModelServing and the cluster's support for gang scheduling.
 func makeModelServing(header string) (*workloadv1alpha1.ModelServing, state.GangSupport) {
 	gangs := support("new")
 	scheduler := "volcano"

@@ -15,21 +15,25 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// The rest of the promise: no version spreads further than the user asked. The count uses the spec, the Pods and its own
-// memory, and none of the revisions that the status names as current or as a fallback.
+// This file checks that a version never reaches more groups or role replicas than the user allowed. The checks count
+// from the spec, the Pods and their own history, instead of trusting the current and fallback revisions in the status.
 
-// releases is what the simulation remembers of versions. A version is a revision or, with RoleRollingUpdate, the template
-// of a role.
+// versionHistory is what the simulation remembers about the model's versions. A version is a revision or, with
+// RoleRollingUpdate, the template of one role.
 type releases struct {
-	// accepted are the versions that the model began with, or that the user has let become its only one.
+	// accepted is true for the versions whose spread is not limited, such as the version that the model began with, or
+	// a version that the user has let become the only one.
 	accepted map[string]bool
-	// proven are the versions that a pass has seen serve for minReadySeconds.
+	// proven contains the versions that a pass has seen serving for minReadySeconds.
 	proven map[string]bool
-	// doubtful has the version that never starts and came while another one worked, by role or, for groups, "".
+	// broken maps a role name to a version that never starts and was introduced while another version worked. The key
+	// "" stands for the groups.
 	doubtful map[string]string
 }
 
-// unitPool is the groups of a model or, with RoleRollingUpdate, the replicas of a role in each group.
+// unitPool describes a set of units that a rollout replaces under common limits, together with the version that the
+// spec wants for them. The units are the model's ServingGroups (role is "") or, with RoleRollingUpdate, the replicas of
+// one role in each group.
 type unitPool struct {
 	role, version                        string
 	wanted, partition, unavailable, more int
@@ -74,7 +78,8 @@ func isShare(partition *intstr.IntOrString) bool {
 	return partition != nil && partition.Type == intstr.String
 }
 
-// protectedOrdinals returns the ordinal below which a partition protects each unit, whatever its version is.
+// protectedOrdinals returns the ordinal below which a partition protects every group or role replica, whatever its
+// version. It returns 0 for a percentage, which does not protect fixed ordinals.
 func protectedOrdinals(partition *intstr.IntOrString) int {
 	if isShare(partition) {
 		return 0
@@ -82,10 +87,12 @@ func protectedOrdinals(partition *intstr.IntOrString) int {
 	return scaled(partition, 0, true, 0)
 }
 
-// member is a unit of a pool. All groups have the set 0.
+// unitID identifies a ServingGroup or a role replica in a unitPool. For a role replica, set is the ordinal of its
+// group. For a group, set is always 0.
 type member struct{ set, ordinal int }
 
-// versionsOf returns the versions of the units that some Pods form, and that a status does not delete.
+// versionsOf returns the version of each of a pool's groups or role replicas that has Pods in all. It ignores
+// terminating Pods and the Pods that st removes. A Pod that is being updated in place counts with its new version.
 func (sim *simulation) versionsOf(pool unitPool, all []*corev1.Pod, st *workloadv1alpha1.ModelServingStatus) map[member]string {
 	versions := map[member]string{}
 	for _, pod := range all {
@@ -114,13 +121,14 @@ func (sim *simulation) versionsOf(pool unitPool, all []*corev1.Pod, st *workload
 	return versions
 }
 
-// checkSpread checks a plan against the Pods that it could see.
+// checkSpread checks how far a plan spreads the spec's version, and which groups or role replicas it stops, against the
+// Pods that the pass could see.
 func (sim *simulation) checkSpread(p *pass) {
 	ms, planned := p.snapshot.ModelServing, slices.Concat(p.snapshot.Pods, p.plannedPods())
 	for _, pool := range sim.poolsOf(p) {
 		before, after := sim.versionsOf(pool, p.snapshot.Pods, &ms.Status), sim.versionsOf(pool, planned, &p.plan.Status)
 		if pool.role == "" && !hasRequiredBrokenRole(&ms.Spec) {
-			delete(sim.releases.doubtful, "") // The groups can serve with this version after all.
+			delete(sim.releases.doubtful, "") // Only optional roles, if any, are broken, so the groups can serve with this version.
 		}
 		sim.accept(p, pool, slices.Collect(maps.Values(before)))
 		for unit, version := range after {
@@ -146,7 +154,8 @@ func hasRequiredBrokenRole(spec *workloadv1alpha1.ModelServingSpec) bool {
 	})
 }
 
-// accept notes the versions that need no limit any more.
+// acceptVersions records the versions whose spread no longer needs to be limited. running contains the versions of the
+// pool's existing groups or role replicas.
 func (sim *simulation) accept(p *pass, pool unitPool, running []string) {
 	ms, accepted := p.snapshot.ModelServing, sim.releases.accepted
 	isNewRole := pool.role != "" && !slices.ContainsFunc(ms.Status.Roles, func(r workloadv1alpha1.RoleStatus) bool { return r.Name == pool.role })
@@ -159,13 +168,14 @@ func (sim *simulation) accept(p *pass, pool unitPool, running []string) {
 	if isFirst || isReleased && sim.releases.doubtful[pool.role] != pool.version {
 		accepted[pool.version] = true
 	}
-	// A version that the spec has left can be all that there is to go back to.
+	// If no accepted version is running, a version that the spec no longer has may be the only one to fall back to.
 	for _, v := range running {
 		accepted[v] = accepted[v] || v != pool.version && !slices.ContainsFunc(running, func(v string) bool { return accepted[v] })
 	}
 }
 
-// checkGain checks that the user allows one more unit to have the version of the spec.
+// checkVersionGain checks that the pause, the partition and the limit for unproven versions allow one more group or
+// role replica to get the spec's version.
 func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[member]string) {
 	ms, n := p.snapshot.ModelServing, 0
 	for other, version := range after {
@@ -175,11 +185,13 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	}
 	isAlternative := func(r *appsv1.ControllerRevision) bool {
 		t, _ := sim.template(hashOf(r.Name))
-		// A download can succeed after the spec has left its revision, which then never learns its commit.
+		// A download can succeed after the spec has moved on from its revision. That revision then never records the
+		// commit.
 		return r.Name != p.plan.Status.UpdateRevision && sim.volume.has(t.Weights) && (t.Weights == nil || t.Commit != "")
 	}
 	if exceptNoAlternative.Applies(!slices.ContainsFunc(p.snapshot.Revisions, isAlternative)) {
-		// All other versions lack their weights, or another client has deleted them. checkHistory shows that the planner does not.
+		// All other versions lack their weights, or another client has deleted them. checkHistory shows that the
+		// planner does not delete them.
 		return
 	}
 	isEmpty := func(r *appsv1.ControllerRevision) bool {
@@ -197,7 +209,7 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 		sim.violate("unproven version: %d units of pool %q get it, with maxUnavailable %d and maxSurge %d", n, pool.role, pool.unavailable, pool.more)
 	case pool.isShare && n > pool.wanted+pool.more-pool.partition:
 		sim.violate("share exceeded: %d of %d units of pool %q get the new version, and %d should not", n, pool.wanted, pool.role, pool.partition)
-	case comesBack, exceptStandIn.Applies(p.isStandIn(pool, unit)): // TestStandIns checks the versions of stand-ins.
+	case comesBack, exceptStandIn.Applies(p.isStandIn(pool, unit)): // TestStandIns checks the versions of replacements.
 	case isPaused(&ms.Spec):
 		sim.violate("pause ignored: unit %v of pool %q gets the new version", unit, pool.role)
 	case !pool.isShare && unit.ordinal < pool.partition:
@@ -205,8 +217,9 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 	}
 }
 
-// mayExceedTrial reports whether a unit may get an unproven version beyond maxUnavailable + maxSurge, because nothing else can repair
-// its pool. In a role that is down, replicas without nodes do not count, because the broken replicas may occupy those nodes.
+// mayExceedUnprovenLimit reports whether a group or role replica may get an unproven version beyond maxUnavailable +
+// maxSurge, because nothing else can repair its pool. In a role that is down, replicas without nodes do not count
+// toward the limit, because the broken replicas may occupy the nodes that they need.
 func (sim *simulation) mayExceedTrial(p *pass, pool unitPool, unit member, after map[member]string) bool {
 	if pool.role == "" {
 		return exceptRepairedGroup.Applies(sim.isRepairedGroup(p, pool, unit))
@@ -228,7 +241,8 @@ func (sim *simulation) mayExceedTrial(p *pass, pool unitPool, unit member, after
 	return exceptPendingInDownRole.Applies(isDown && counted <= pool.unavailable+pool.more)
 }
 
-// isRepairedGroup reports whether no group with another version works, and the rollout has deleted a group or updates it in place.
+// isRepairedGroup reports whether the rollout is repairing a group: no group with another version works, and the
+// rollout has deleted this group or is updating it in place.
 func (sim *simulation) isRepairedGroup(p *pass, pool unitPool, unit member) bool {
 	before := sim.versionsOf(pool, p.snapshot.Pods, &p.snapshot.ModelServing.Status)
 	for other := range sim.workingUnits(p, pool, sim.withoutBriefFailures(p.snapshot.Pods), noPod) {
@@ -240,7 +254,8 @@ func (sim *simulation) isRepairedGroup(p *pass, pool unitPool, unit member) bool
 	return sim.comesBack(p, pool, unit) || slices.ContainsFunc(p.snapshot.Pods, isUpdatedInPlace)
 }
 
-// nameOf returns the name of a unit's group and, for a role replica, its ID.
+// nameOf returns the name of the group that unit identifies or belongs to. For a role replica, it also returns the
+// replica's ID.
 func (pool unitPool) nameOf(unit member) (group, id string) {
 	if pool.role == "" {
 		return names.Group(modelServingName, unit.ordinal), ""
@@ -248,13 +263,14 @@ func (pool unitPool) nameOf(unit member) (group, id string) {
 	return names.Group(modelServingName, unit.set), names.RoleReplica(pool.role, unit.ordinal)
 }
 
-// has reports whether a Pod belongs to a unit.
+// has reports whether a Pod belongs to the given group or role replica.
 func (pool unitPool) has(unit member, pod *corev1.Pod) bool {
 	group, id := pool.nameOf(unit)
 	return originalLabel(pod, names.LabelGroup) == group && (id == "" || originalLabel(pod, names.LabelRoleID) == id)
 }
 
-// isStandIn reports whether a unit, or its whole group, is a stand-in.
+// isReplacement reports whether the planned status lists a group or role replica as a replacement, or lists the role
+// replica's entire group.
 func (p *pass) isStandIn(pool unitPool, unit member) bool {
 	group, id := pool.nameOf(unit)
 	return slices.ContainsFunc(p.plan.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
@@ -262,7 +278,8 @@ func (p *pass) isStandIn(pool unitPool, unit member) bool {
 	})
 }
 
-// comesBack reports whether a unit had the version of the spec, or the rollout has deleted it for that.
+// comesBack reports whether a group or role replica already had the spec's version, or the rollout has deleted it in
+// order to give it that version.
 func (sim *simulation) comesBack(p *pass, pool unitPool, unit member) bool {
 	st := &p.snapshot.ModelServing.Status
 	group, id := pool.nameOf(unit)
@@ -290,7 +307,8 @@ func (sim *simulation) comesBack(p *pass, pool unitPool, unit member) bool {
 	})
 }
 
-// checkFinishedWork checks that scaling down deletes no updated unit while it keeps one that the rollout must replace.
+// checkFinishedWork checks that a scale-down does not delete an updated group or role replica while it keeps an
+// outdated one that the rollout must still replace.
 func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after map[member]string) {
 	ms := p.snapshot.ModelServing
 	if isPaused(&ms.Spec) {
@@ -375,7 +393,8 @@ func (sim *simulation) isWholeGroup(p *pass, g int) bool {
 	return !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return whole[r.Name] < int(*r.Replicas) })
 }
 
-// recordDoubts notes the versions that never start, once a manager has stored that it saw them beside one that works.
+// recordBrokenVersions records the versions that never start, once the manager writes the status of a pass that saw
+// such a version while another version was working.
 func (sim *simulation) recordDoubts(p *pass) {
 	ms := p.snapshot.ModelServing
 	c := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) })
@@ -392,7 +411,8 @@ func (sim *simulation) recordDoubts(p *pass) {
 	}
 }
 
-// checkShares checks at the end that a percentage protects no more than its share, and only one accepted version.
+// checkPercentagePartitions checks, after convergence, that a percentage partition keeps no more outdated groups or
+// role replicas than it covers, and that they all have the same accepted version.
 func (sim *simulation) checkShares(p *pass) {
 	ms := p.snapshot.ModelServing
 	for _, pool := range sim.poolsOf(p) {

@@ -12,7 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// unblocksRollout reports whether a pass may stop a Pod regardless of maxUnavailable.
+// unblocksRollout reports whether a pass may stop a Pod regardless of maxUnavailable in order to unblock a stalled
+// rollout. The Pod's group or role replica must fail requests, the rollout must not be held, and no other capacity may
+// be on its way.
 func (sim *simulation) unblocksRollout(p *pass, pod *corev1.Pod) bool {
 	ms, planned := p.snapshot.ModelServing, &p.plan.Status
 	inUnit := func(other *corev1.Pod) bool {
@@ -28,7 +30,8 @@ func (sim *simulation) unblocksRollout(p *pass, pod *corev1.Pod) bool {
 	return !slices.ContainsFunc(p.snapshot.Pods, freesCapacity) && !sim.expectsCapacity(p)
 }
 
-// expectsCapacity reports whether some role replica needs only time in order to count toward a budget.
+// expectsCapacity reports whether a role replica is being created, starting, or waiting out minReadySeconds, and so
+// only needs time to count as available.
 func (sim *simulation) expectsCapacity(p *pass) bool {
 	if len(p.plannedPods()) > 0 && !isOverQuota(&p.snapshot.ModelServing.Status) {
 		return true

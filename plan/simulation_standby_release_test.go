@@ -15,12 +15,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// hasBeenReadyFor reports whether a Pod has been Ready for some seconds, and one more because the time of a condition is rounded.
+// hasBeenReadyFor reports whether a Pod has been Ready for the given number of seconds. Unless seconds is 0, it
+// requires one more second, because the time of a condition is rounded.
 func hasBeenReadyFor(p *corev1.Pod, seconds int32, now time.Time) bool {
 	return isReady(p) && (seconds == 0 || now.Sub((&state.Pod{Pod: p}).ReadySince()) >= time.Duration(seconds+1)*time.Second)
 }
 
-// checkBlocksNothing checks, at rest, that nothing waits for a unit on a terminating node whose replacement is available.
+// checkBlocksNothing checks, at rest, that a group or role replica on a terminating node does not occupy capacity or
+// surge that something else is waiting for, once its replacement is available.
 func (sim *simulation) checkBlocksNothing(s workloadv1alpha1.StandInStatus, standIn, original []*corev1.Pod) {
 	ms := sim.modelServing()
 	isUnfit := func(p *corev1.Pod) bool {
@@ -49,7 +51,8 @@ func (sim *simulation) checkBlocksNothing(s workloadv1alpha1.StandInStatus, stan
 	}
 }
 
-// isInReplacement reports whether a Pod belongs to a waiting replacement, or to the unit that it replaces.
+// isInReplacement reports whether a Pod belongs to a replacement that is waiting for its original to leave a node, or
+// to that original.
 func (sim *simulation) isInReplacement(p *corev1.Pod) bool {
 	return slices.ContainsFunc(sim.modelServing().Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		standIn, original := sim.replacementPods(s)
@@ -57,16 +60,16 @@ func (sim *simulation) isInReplacement(p *corev1.Pod) bool {
 	})
 }
 
-// awaitsRollout reports whether a Pod is outdated, and no setting of the user keeps it.
+// awaitsRollout reports whether a Pod is outdated, and is not kept that way by a pause, a partition or a held rollout.
 func (sim *simulation) awaitsRollout(p *corev1.Pod) bool {
 	ms := sim.modelServing()
 	isOutdated := originalLabel(p, names.LabelRoleTemplateHash) != sim.roleHashes(ms)[originalLabel(p, names.LabelRole)]
 	return isOutdated && !sim.isProtected(groupOf(p)) && !sim.isHeld()
 }
 
-// checkReleases checks that a working unit on a terminating node is deleted only if another unit in its position has as many
-// available role replicas. isDismissed selects the Pods that a pass begins to delete for that other unit. A step of the rollout in
-// the same pass is judged by its budget.
+// checkStandbyReleases checks that a working group or role replica on a terminating node is deleted only if its
+// replacement has at least as many available role replicas. isDismissed selects the Pods that the pass begins to delete
+// in favor of a replacement. A rollout step in the same pass is checked against its own budget instead.
 func (sim *simulation) checkReleases(p *pass, isDismissed func(*corev1.Pod) bool) {
 	ms, all := p.snapshot.ModelServing, p.snapshot.Pods
 	hasNotice := func(pod *corev1.Pod) bool {
@@ -112,7 +115,7 @@ func TestAStandbyReplicaIsReleasedOnlyWhenItBlocksSomething(t *testing.T) {
 		spare     = groups + "maxSurge=2 replicas=2 roles=a:1:0" + expire
 		byRole    = "cluster type=role replicas=1 route=30 roles=a:2:0,b:2:0; set roleMaxSurge a 1; set roleMaxUnavailable a 0; set roleMaxSurge b 1" + expire
 		withKueue = groups + "maxSurge=1 replicas=2 roles=a:1:0 volcano=none scheduler=default-scheduler; kueue queue team; kueue enable; kueue quota 3" + expire
-		// The second replica is on standby too.
+		// In this model, the second replica is on standby too.
 		two = groups + "maxSurge=2 replicas=3 roles=a:1:0" + expire + "place m-1-a-0-0 old; notice old; run; expect standby 2; "
 		// The replacement is Ready, but not available yet.
 		fresh = groups + "maxSurge=1 replicas=2 roles=a:1:0 minReady=60; run; tick 2m; place m-0-a-0-0 expired; notice expired; run-now; "
@@ -166,7 +169,7 @@ func TestAStandbyReplicaIsReleasedOnlyWhenItBlocksSomething(t *testing.T) {
 			"expect pods 0 m-2; connect node-2; " + kept,
 		"one successor for the replacement": spare + "hang m-2-a-0-0; notice node-2; run-now; unhang m-2-a-0-0; run; expect pods 3; connect node-2; " + kept,
 
-		// kubectl gangway why advises this deletion.
+		// `kubectl gangway why` recommends this deletion.
 		"the user deletes it":           one + "delete m-0-a-0-0; run; expect pods 0 m-0; expect pods 2",
 		"the user deletes it early":     fresh + "delete m-0-a-0-0; run; expect pods 0 m-0; expect pods 2",
 		"the user deletes a worker":     groups + "maxSurge=1 replicas=1 roles=a:2:1; run; place m-0-a-1-1 expired; notice expired; run; delete m-0-a-1-1; run; expect pods 0 m-0",
@@ -184,8 +187,8 @@ func TestTheReplacementOfAReleasedReplicaIsAnOrdinaryReplica(t *testing.T) {
 	}
 }
 
-// TestStandbyReleases taints nodes that are never terminated, and then lets replacements, rollouts, scale-ups and other models
-// compete for what the standby replicas occupy.
+// TestStandbyReleases taints nodes that are never terminated, so that their replicas stay on standby. It then lets
+// replacements, rollouts, scale-ups and other models compete for the capacity that those replicas occupy.
 func TestStandbyReleases(t *testing.T) { runGenerator(t) }
 
 const releasesStandby = "a standby replica is released"

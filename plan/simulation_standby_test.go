@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// isOnStandby reports whether the Gateway has a Pod as a draining server. value is the serving label of the Pod's role.
+// isOnStandby reports whether a Pod is Ready but on standby, so that the Gateway treats it as a draining server. value
+// is the value of the serving label for the Pod's role.
 func isOnStandby(p *corev1.Pod, value string) bool {
 	return isReady(p) && p.Annotations[podreport.AnnotationStandby] == value
 }
@@ -24,7 +25,8 @@ func (sim *simulation) isOnTerminatingNode(p *corev1.Pod) bool {
 	return node != nil && (nodestate.Notice(node) != nil || nodestate.IsShuttingDown(node))
 }
 
-// replacementPods returns the Pods of a waiting stand-in, and those of the unit that it replaces.
+// replacementPods returns the Pods of the replacement s, and the Pods of the group or role replica that it replaces. It
+// leaves out Pods that are being removed.
 func (sim *simulation) replacementPods(s workloadv1alpha1.StandInStatus) (standIn, original []*corev1.Pod) {
 	status := &sim.modelServing().Status
 	for _, p := range sim.ownedPods() {
@@ -42,8 +44,8 @@ func (sim *simulation) replacementPods(s workloadv1alpha1.StandInStatus) (standI
 	return standIn, original
 }
 
-// checkStandbyAtRest checks that a replica on a terminating node gets no new requests once its replacement serves, and that no
-// more Pods are on standby than replacements serve in their place.
+// checkStandbyAtRest checks that a replica on a terminating node does not receive new requests once its replacement
+// serves, and that the Pods on standby do not outnumber the replacement Pods that serve instead.
 func (sim *simulation) checkStandbyAtRest() {
 	isStandby := func(p *corev1.Pod) bool {
 		return isOnStandby(p, names.EntryValue) || isOnStandby(p, prefilldecode.Serving)
@@ -78,7 +80,7 @@ func podsWhere(pods []*corev1.Pod, holds func(*corev1.Pod) bool) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return !holds(p) })
 }
 
-// The entry Pods of group N start on node N, and their workers on the next node.
+// In these scripts, the entry Pods of group N start on node N, and their workers start on the next node.
 func TestStandbyOnTerminatingNodes(t *testing.T) {
 	const (
 		surge   = "cluster type=group maxUnavailable=0 maxSurge=1 "
@@ -127,7 +129,8 @@ func TestStandbyOnTerminatingNodes(t *testing.T) {
 	}
 }
 
-// TestStandbyInPairs lets nodes of a model with prefill and decode get notices at random, behind Gangway's own Gateway.
+// TestStandbyInPairs sends random termination notices to the nodes of a prefill/decode model behind Gangway's own
+// Gateway.
 func TestStandbyInPairs(t *testing.T) { runGenerator(t) }
 
 func runStandbyInPairs(g *generator) ([]string, error) {
@@ -162,7 +165,7 @@ func (c *standInCluster) playNotices() {
 	c.do("run", "connect node-0", "connect node-1", "converge", "expect standby 0")
 }
 
-// The labels of two groups are written in parallel, so each change takes two passes.
+// The labels of two groups are written in parallel, so moving the traffic without a gap takes two passes.
 func TestStandbyLeavesNoGap(t *testing.T) {
 	sim := playSteps(t, "cluster type=group maxUnavailable=0 maxSurge=1 replicas=1 roles=a:1:1 route=30; run; place m-0-a-0-0 node-9")
 	for _, change := range []struct{ step, serves string }{{"notice node-9", "m-1-a-0-0"}, {"connect node-9", "m-0-a-0-0"}} {

@@ -18,7 +18,8 @@ func checkKeys[T any](sim *simulation, list string, items []T, key func(T) strin
 	}
 }
 
-// checkStatus checks a status against the previous one.
+// checkStatus checks that a new status is well-formed, is consistent with the previous status, and lists recoveries
+// only after a failure.
 func (sim *simulation) checkStatus(old, wanted workloadv1alpha1.ModelServingStatus) {
 	ms := sim.modelServing()
 	if wanted.ObservedGeneration > ms.Generation || wanted.ObservedGeneration < old.ObservedGeneration {

@@ -20,62 +20,93 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A script is a header line followed by steps, one per line. Steps are deterministic, so that a script
-// always gives the same run. A step that does not apply, for example because the Pod does not exist,
-// does nothing, so that steps can be removed from a script.
+// step carries out one line of a script. A script is a header line followed by one step per line. Steps are
+// deterministic, so a script always gives the same run. A step that does not apply, for example because its Pod does
+// not exist, generally does nothing, so that steps can be removed from a script.
+//
+// The header describes the cluster and the ModelServing. Each role is NAME:REPLICAS:WORKERS.
 //
 //	cluster volcano=new type=group replicas=3 recovery=RoleRecreate grace=0 maxUnavailable=1 roles=prefill:2:1,decode:1:0
+//
+// # The manager and the clock
+//
 //	pass                        the manager starts a pass, unless one is running
-//	do N [transient|quota|lost] carry out the N-th of the writes that can be next; lost: it succeeds without a response
+//	do N [transient|quota|lost] apply the N-th of the writes that may run next; "lost" succeeds without a response
 //	crash                       the manager restarts
-//	sync KIND [N]               a cache receives N events, or all
-//	tick DURATION
-//	converge                    repair all faults and run until nothing changes
-//	run                         run until nothing changes, without a repair
-//	repair                      the same with a repair, but quotas stay as they are
-//	run-now                     the same without waiting for timers
-//	quota N                     limit the number of Pods; 0 for none
-//	gpus N                      limit the number of Pods on nodes; 0 for none
-//	round                       the caches receive all events, and the manager does a whole pass
-//	kubelets                    each Pod takes the next step in its life
-//	rounds N                    both, N times; under a quota, "run" does not end
-//	sicken POD                  the Pod is not Ready from now on
-//	overload                    the same for all Pods that are Ready
-//	heal                        all these Pods can become Ready again
-//	check-proofs                the model has served, and from now on has room, replicas and no partition; see checkProof
-//	evict POD                   the webhook is asked for an eviction; a later "delete" carries it out
-//	expect serving N, expect ready|pods|requests|restarted N [TEXT]  check the number of groups, or of Pods with TEXT in name or image
-//	expect updated N, expect condition 0|1 TYPE REASON, expect events N TEXT  check the status and the Events
-//	start|ready|unready|restart|fail|crashloop|hang|unhang|terminated|delete POD
-//	cost POD N                  set the deletion cost
-//	label POD KEY VALUE         another client changes a label of Gangway; "-" deletes it
-//	annotate POD KEY VALUE      another client changes an annotation
-//	queue GROUP NAME            another client changes the queue of a PodGroup
-//	revision remove|replace|disown|terminate|unlabel [HASH]  another client changes a ControllerRevision, by default
-//	                            that of the update revision
-//	remove podgroup|service NAME  another client deletes an object
-//	occupy POD, free POD        another client creates or deletes a Pod with a name that Gangway uses
-//	delete-node|disconnect|connect NODE
-//	volcano old|new, recreate (the ModelServing), collect (garbage)
+//	sync KIND [N]               a cache receives N events, or all pending events
+//	tick DURATION               advance the clock
+//	round                       the caches receive all events, and the manager finishes a pass
+//	kubelets                    each Pod advances by one stage of its lifecycle
+//	rounds N                    "round" and "kubelets", N times; use this under a quota, where "run" does not end
+//	run                         run until nothing changes, without repairing failures
+//	run-now                     like "run", but without waiting for timers
+//	repair                      like "run", but repair failures; quotas stay as they are
+//	converge                    repair all failures, run until nothing changes, and check the result
+//
+// # Pods
+//
+//	start|ready|unready|restart|fail|crashloop|hang|unhang|terminated|delete POD  see changePod
+//	sicken POD                  the Pod is not Ready until it is healed
+//	overload                    "sicken" all Pods that are Ready
+//	heal                        the sick Pods can become Ready again
+//	evict POD                   ask the webhook to admit an eviction; a later "delete" carries it out
+//	cost POD N                  set the Pod's deletion cost
+//
+// # The cluster
+//
+//	quota N                     limit the number of Pods; 0 means no limit
+//	gpus N                      limit the number of scheduled Pods; 0 means no limit
+//	delete-node|disconnect|connect NODE  the node is deleted, becomes unreachable, or is restored
+//	volcano old|new             install Volcano without or with support for subgroups
+//	collect                     the garbage collector deletes the objects of a deleted ModelServing
+//	drain, uncordon, stick, end: see replacementStep
+//	notice, shut-down, cordon, place, evicted, tolerate: see nodeDisruptionStep
+//	kueue ...                   see kueueStep
+//
+// # Changes by another client
+//
+//	label POD KEY VALUE         change one of Gangway's labels; the value "-" deletes it
+//	annotate POD KEY VALUE      change an annotation
+//	queue GROUP NAME            change a PodGroup's queue
+//	revision remove|replace|disown|terminate|unlabel [HASH]  damage a ControllerRevision, by default the update revision
+//	remove podgroup|service NAME  delete an object
+//	occupy POD, free POD        create or delete a foreign Pod with a name that Gangway uses
+//	lose-status                 empty the ModelServing's status
+//	recreate                    delete the ModelServing and create it again
+//
+// # Edits of the spec
+//
 //	set image ROLE TAG, set replicas N, set roleReplicas ROLE N, set workers ROLE N, set minimum ROLE N,
 //	set partition|maxUnavailable|maxSurge V, set rolePartition|roleMaxUnavailable ROLE V,
 //	set paused BOOL, set recovery POLICY, set grace S, set role NAME REPLICAS WORKERS, set norole NAME,
 //	set route DRAINSECONDS, set prefill ROLE, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
-//	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S
-//	set weights NAME|NAME@pod|NAME@node|none, expect jobs N
-//	set model|name|port VALUE   the flags of all roles change, and with the name also gatewayRef.models
-//	listen CONTROLLER           the cluster gets a Gateway
-//	download, download-fails    the Jobs that run end
-//	slow-fetch, fetch, fetch-fails  the downloads of Pods last until they are ended
-//	turn awake|withhold|release|sleep  the model has yieldSeconds, and the control plane says this
-//	check-withheld              "run", and compare what is withheld with what the control plane counts on
-//	lose-status                 another client empties the status
-//	freeze POD                  after "gateway": its engine hangs, and the data planes report that
-//	contradict                  after "gateway": the control plane reports that the judged revision fails requests
-//	set hold VALUE              gatewayRef.holdRolloutOn
-//	drain, uncordon, stick, end: see standInStep
-//	notice, shut-down, cordon, evicted, tolerate: see departureStep
-//	kueue ...                   see kueueStep
+//	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S,
+//	set weights NAME|NAME@pod|NAME@node|none
+//	set model|name|port VALUE   change the engine's command line in all roles; "name" also changes gatewayRef.models
+//	set hold VALUE              set gatewayRef.holdRolloutOn
+//
+// # Downloads of weights
+//
+//	download, download-fails    the running download Jobs succeed or fail
+//	slow-fetch                  downloads in init containers last until "fetch" or "fetch-fails"
+//	fetch, fetch-fails          the downloads in init containers succeed or fail
+//
+// # The Gateway
+//
+//	listen CONTROLLER           add a Gateway with this controller name
+//	turn awake|withhold|release|sleep  the model has yieldSeconds, and the control plane reports this model swapping state
+//	gateway                     Gangway's own Gateway starts to report; the steps below need it
+//	streams DURATION            the Pods that receive requests get a request that lasts this long
+//	report, silence             the control plane sends a report, or stops reporting until the next "report"
+//	freeze POD                  the Pod's engine hangs, and the proxy Pods report that
+//	contradict                  the control plane reports that the revision under analysis fails requests
+//	suspect POD                 the control plane reports that only this Pod of that revision fails requests
+//
+// # Checks
+//
+//	expect ...                  check a count of groups, Pods, Jobs or Events, or the status; see simulation.expect
+//	check-proofs                the model has served, and from now on has capacity, replicas and no partition; see checkProof
+//	check-withheld              "run", and then compare the withheld replicas with what the control plane relies on
 func (sim *simulation) step(line string) {
 	f := strings.Fields(line)
 	switch f[0] {
@@ -160,7 +191,7 @@ func (sim *simulation) step(line string) {
 		sim.reportRequests()
 	case "quota":
 		sim.quota = number(f[1])
-		sim.manager.trigger() // It retries with a back-off.
+		sim.manager.trigger() // The real manager retries with a backoff.
 	case "remove":
 		sim.removeObject(f[1], f[2])
 	case "queue":
@@ -203,7 +234,7 @@ func (sim *simulation) step(line string) {
 	}
 }
 
-// cause returns the origin of a change of availability in a step.
+// cause returns who is responsible if a step with this verb makes a group unavailable: "user" or "fault".
 func cause(verb string) string {
 	switch verb {
 	case "set", "recreate":
@@ -254,7 +285,8 @@ func (sim *simulation) podStep(f []string) {
 	sim.changePod(f[0], pod)
 }
 
-// changePod does what the scheduler, the kubelet or a client does to a Pod.
+// changePod applies one lifecycle event to a Pod on behalf of the scheduler, the kubelet or another client. verb is the
+// name of the script step, such as "ready" or "delete".
 func (sim *simulation) changePod(verb string, pod *corev1.Pod) {
 	terminating, failed := pod.DeletionTimestamp != nil, pod.Status.Phase == corev1.PodFailed
 	running := pod.Status.Phase == corev1.PodRunning
@@ -285,7 +317,7 @@ func (sim *simulation) changePod(verb string, pod *corev1.Pod) {
 		}
 	case "unready":
 		if running && !terminating && isReady(pod) {
-			// The planner cannot distinguish this from a restart shortly before.
+			// If the Pod has restarted before, the planner cannot distinguish this probe failure from a recent restart.
 			sim.recordFailure(pod, slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }))
 			change(func(p *gangwaytesting.PodWrapper) { p.NotReady(t()) })
 			sim.probeFailures[pod.UID] = t()
@@ -324,7 +356,7 @@ func (sim *simulation) changePod(verb string, pod *corev1.Pod) {
 	}
 }
 
-// changeStatus changes a Pod, which takes a second.
+// changeStatus applies change to a Pod, and advances the clock by one second.
 func (sim *simulation) changeStatus(pod *corev1.Pod, change func(*gangwaytesting.PodWrapper)) {
 	sim.now = sim.now.Add(time.Second)
 	updateObject(sim, pod, func(p *corev1.Pod) {
@@ -350,7 +382,8 @@ func (sim *simulation) isGangComplete(pod *corev1.Pod) bool {
 	return n >= pg.Spec.MinMember
 }
 
-// selectNode selects a node for a Pod, always the same one if it exists.
+// selectNode returns the node for the named Pod. A Pod always gets the same node, as long as that node exists, is
+// untainted and is schedulable. If no node qualifies, selectNode returns "node-none".
 func (sim *simulation) selectNode(pod string) string {
 	for i := range nodeCount {
 		name := "node-" + strconv.Itoa((len(pod)+int(pod[len(pod)-1])+int(pod[2])+i)%nodeCount)
@@ -394,8 +427,8 @@ func (sim *simulation) removeObject(what, name string) {
 	}
 }
 
-// recreateModelServing replaces the ModelServing with a new one of the same name. The objects of the old
-// one exist until collectGarbage.
+// recreateModelServing replaces the ModelServing with a new object that has the same name and spec. The old
+// ModelServing's objects remain until collectGarbage runs.
 func (sim *simulation) recreateModelServing() {
 	old := sim.modelServing()
 	fresh := old.DeepCopy()

@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// kind is a kind of API objects.
+// kind identifies a kind of API object. Each kind has its own store, and scripts use its value in the step "sync".
 type kind string
 
 const (
@@ -25,9 +25,10 @@ const (
 	services      kind = "services"
 	podGroups     kind = "podgroups"
 	revisions     kind = "revisions"
-	// jobs are not among the kinds whose caches lag, because one more of those would change the steps of every seed.
+	// jobs are not in kinds, the list of caches that lag, because adding a kind to that list would change the steps of
+	// every seed.
 	jobs kind = "jobs"
-	// workloads are Kueue's Workloads. Their cache lags too, but only the generator for Kueue draws steps for it.
+	// workloads are Kueue's Workloads. Their cache lags too, but only the generators for Kueue produce steps for it.
 	workloads kind = "workloads"
 )
 
@@ -53,21 +54,22 @@ func kindOf(o action.Object) kind {
 	panic(fmt.Sprintf("the simulated API server does not serve %T", o))
 }
 
-// event is one change of a store; a nil object is a deletion.
+// event is one change to a store. obj is nil if the object was deleted.
 type event struct {
 	name string
 	obj  action.Object
 }
 
-// store holds the objects of one kind and all of their changes.
+// store simulates the API server and the manager's cache for one kind of object. objects is the current state, events
+// is the log of all changes, and the cache lags by having applied only a prefix of that log.
 type store struct {
 	objects map[string]action.Object
 	events  []event
-	// cached is the manager's cache: the state after the first observed events.
+	// cached is the manager's cache. It shows the state after events[:observed].
 	cached   map[string]action.Object
 	observed int
-	// ownWrites is the number of events up to the manager's last write. A pass starts only when the cache
-	// shows them.
+	// ownWrites is the number of events up to and including the manager's last write. A pass starts only after the
+	// cache has received these events.
 	ownWrites int
 }
 
@@ -75,7 +77,7 @@ func newStore() *store {
 	return &store{objects: map[string]action.Object{}, cached: map[string]action.Object{}}
 }
 
-// list returns the objects by name.
+// list returns the current objects, sorted by name.
 func (s *store) list() []action.Object {
 	all := slices.AppendSeq(make([]action.Object, 0, len(s.objects)), maps.Values(s.objects))
 	slices.SortFunc(all, func(a, b action.Object) int { return strings.Compare(a.GetName(), b.GetName()) })

@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// suspect reports enough evidence against one Pod of the revision that the Gateway is judging. Other Pods, and nil, are ignored.
+// reportSuspect lets the Gateway report enough failed requests to blame a single Pod of the revision that it is
+// analyzing. It does nothing if pod is nil or cannot be blamed (see canBeSuspect).
 func (sim *simulation) suspect(pod *corev1.Pod) {
 	if pod == nil || !sim.canBeSuspect(pod) {
 		return
@@ -25,7 +26,7 @@ func (sim *simulation) canBeSuspect(pod *corev1.Pod) bool {
 		isEntry(pod) && pod.Spec.NodeName != "" && !podreport.IsSuspect(judged, pod)
 }
 
-// isSuspect reports whether a pass blames the role replica of a Pod.
+// isSuspect reports whether the pass blames a Pod's role replica for failed requests.
 func (p *pass) isSuspect(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(p.snapshot.Pods, func(entry *corev1.Pod) bool {
 		return podreport.IsSuspect(p.plan.Status.JudgedRevisions, entry) && entry.DeletionTimestamp == nil && unitOf(entry) == unitOf(pod)
@@ -57,12 +58,13 @@ func TestSuspectPods(t *testing.T) {
 	})
 }
 
-// TestSimulationWithSuspectPods blames single Pods at any moment in the clusters of TestSimulationWithOtherServers.
+// TestSimulationWithSuspectPods runs the clusters of TestSimulationWithOtherServers, and lets the Gateway blame
+// individual Pods for failed requests at random moments.
 func TestSimulationWithSuspectPods(t *testing.T) { runGenerator(t) }
 
 func runWithSuspectPods(g *generator) ([]string, error) {
 	header := g.serversHeader()
-	g.opening = append(g.opening[1:], "gateway") // The first step would add a Gateway that reports nothing.
+	g.opening = append(g.opening[1:], "gateway") // The dropped first step would add a Gateway that sends no reports.
 	next := func(sim *simulation) string {
 		if len(g.opening) > 0 {
 			return g.serversStep(sim)

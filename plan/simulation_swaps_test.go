@@ -23,7 +23,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// observeTurn gives the model yieldSeconds, and its route what the control plane says after the step "turn".
+// observeSwapState adds model swapping to a snapshot after a "turn" step. It gives the model yieldSeconds, and gives
+// its HTTPRoute the conditions that the control plane would report in that state.
 func (sim *simulation) observeTurn(s *state.Snapshot) {
 	if sim.turn == "" || s.ModelServing.Spec.GatewayRef == nil {
 		return
@@ -45,7 +46,7 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	if r == nil {
 		r = route.HTTPRoute(s.Route)
 	}
-	// An update of the route stores what an earlier step has said.
+	// An update of the route stores the conditions from an earlier step, so remove them first.
 	r.Status.Parents = slices.DeleteFunc(r.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.Conditions[0].Type == names.ConditionIdle })
 	r.Status.Parents = append(r.Status.Parents, gatewayv1.RouteParentStatus{
 		ParentRef: r.Spec.ParentRefs[0], ControllerName: sim.controller, Conditions: said,
@@ -53,8 +54,9 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	s.Route.HTTPRoute = r
 }
 
-// checkWithheld checks status.turn of a model at rest. It derives its expectations from the spec, the Pods and the other status
-// fields, and does not call the planner's rules.
+// checkWithheld checks the wanted and withheld replicas in status.turn (the model swapping status) of a model at rest.
+// It derives its expectations from the spec, the Pods and the other status fields, and does not call the planner's
+// rules.
 func (sim *simulation) checkWithheld() {
 	ms := sim.modelServing()
 	if sim.turn != "withhold" || ms.Status.Turn == nil {
@@ -163,7 +165,7 @@ func TestStatusListsTheWantedReplicas(t *testing.T) {
 			"set paused true; set partition 0; cost m-1-a-0-0 -1; set replicas 2; run; turn withhold; run; " +
 			"quota 1; fail m-2-a-0-0; rounds 6; expect pods 1"
 	)
-	// An entry is GROUPS/ROLE/REPLICAS+WORKERS.
+	// Each entry in want has the form GROUPS/ROLE/REPLICAS+WORKERS.
 	for name, tc := range map[string]struct{ script, want string }{
 		"all replicas serve": {"cluster type=group replicas=3 route=5 roles=a:2:1,b:1:0; turn awake; run", "0-2/a/0-1+1, 0-2/b/0+0"},
 		"Pending groups":     {three + "gpus 1; turn awake; run", "0/a/0+0, 1-2/a/0+0 additional"},
@@ -207,12 +209,14 @@ func TestStatusListsTheWantedReplicas(t *testing.T) {
 	}
 }
 
-// hasForeignPod reports whether another client's Pod has a name that the model may need. The model cannot come to rest then.
+// hasForeignPod reports whether another client has created a Pod with a name that the model may need. In that case, the
+// cluster cannot come to rest.
 func (sim *simulation) hasForeignPod() bool {
 	return slices.ContainsFunc(sim.stores[pods].list(), func(o action.Object) bool { return metav1.GetControllerOfNoCopy(o) == nil })
 }
 
-// TestWithholding lets the clusters of TestSimulation withhold their additional replicas now and then. All invariants must hold.
+// TestWithholding runs the clusters of TestSimulation, and occasionally makes the model withhold its additional
+// replicas for model swapping. All invariants must still hold.
 func TestWithholding(t *testing.T) { runGenerator(t) }
 
 func runWithholding(g *generator) ([]string, error) {
@@ -232,7 +236,7 @@ func runWithholding(g *generator) ([]string, error) {
 	}, length)
 }
 
-// The second group wakes on the revision that last served, which knows only the old name.
+// After the cold start, the second group runs the revision that last served, which serves only the old model name.
 func TestModelThatSleepsAfterAFailedEditKeepsItsPast(t *testing.T) {
 	sim := newSimulation(makeModelServing("cluster volcano=new type=group replicas=2 maxUnavailable=1 history=0 route=5 roles=a:1:0"))
 	for _, step := range []string{
@@ -254,7 +258,7 @@ func TestModelThatSleepsAfterAFailedEditKeepsItsPast(t *testing.T) {
 
 func TestAStandInAsksForATurnIfNoReplicaServes(t *testing.T) {
 	const (
-		// The model sleeps while it waits for its turn.
+		// The model is scaled to zero while it waits to be swapped in.
 		getsTurn = "expect condition 1 Asleep NoRoom; turn sleep; run-now; gpus 9; turn awake; run-now; "
 		waits    = "expect condition 1 Asleep Awake"
 
@@ -282,7 +286,8 @@ func TestAStandInAsksForATurnIfNoReplicaServes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			awake := "; listen " + string(names.GatewayController) + "; turn awake; run; "
-			// A gang counts as refused after some seconds, and the refusal must then outlast the scheduler's back-off.
+			// A gang counts as rejected after a few seconds, and the rejection must then outlast the scheduler's
+			// backoff.
 			playSteps(t, tc.model+awake+tc.steps+"; run-now; tick 11s; run-now; tick 11s; run-now; "+tc.want)
 		})
 	}

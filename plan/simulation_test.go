@@ -13,16 +13,17 @@ import (
 
 var shrinkTimeout = flag.Duration("shrink", 8*time.Second, "how long a failing script is reduced")
 
-// steps is the number of random steps of a run before the cluster has to converge.
+// steps is the default number of random steps in a run, after which the cluster has to converge.
 const steps = 160
 
-// TestSimulation runs simulated clusters with random events between any two writes, checks the invariants
-// after each step, and lets the clusters converge. If a cluster violates an invariant, the test reduces its
-// steps to those that are necessary and prints them as a script. Save that as
-// testdata/simulation/NAME.script.
+// TestSimulation runs simulated clusters with random events between any two writes, checks the invariants at each step,
+// and then lets the clusters converge. If a cluster violates an invariant, the test reduces the run to the necessary
+// steps and prints them as a script. Save that script as testdata/simulation/NAME.script.
+//
+// For an overview of the simulation and how to extend it, see simulation_cluster_test.go.
 func TestSimulation(t *testing.T) { runGenerator(t) }
 
-// TestScripts replays scripts that violated an invariant.
+// TestScripts replays the saved scripts that once violated an invariant.
 func TestScripts(t *testing.T) {
 	files, err := filepath.Glob("testdata/simulation/*.script")
 	if err != nil || len(files) == 0 {
@@ -43,7 +44,8 @@ func TestScripts(t *testing.T) {
 
 func runCluster(g *generator) ([]string, error) { return runSteps(g.cluster()) }
 
-// cluster draws a cluster, and returns the source and the number of its steps.
+// cluster chooses the kind of run from the seed. It returns the script header, a function that produces the next step,
+// and the number of steps.
 func (g *generator) cluster() (header string, next func(*simulation) string, length int) {
 	seed := g.seed
 	header, next, length = g.header(), g.step, steps
@@ -59,7 +61,7 @@ func (g *generator) cluster() (header string, next func(*simulation) string, len
 		next = g.withOptions(next)
 	}
 	if seed%20 == 1 {
-		header += " route=30" // An autoscaler scales up while drains wait.
+		header += " route=30" // With a route, an autoscaler can scale up while Pods are still draining.
 	}
 	if seed%2 == 1 || seed%8 == 4 {
 		next = withOwnGateway(seed, next)
@@ -70,7 +72,8 @@ func (g *generator) cluster() (header string, next func(*simulation) string, len
 	return header, next, length
 }
 
-// runSteps runs a cluster for a number of steps that next draws, and lets it converge.
+// runSteps plays length steps from next on the cluster that header describes, and then lets the cluster converge. It
+// returns the script and the first violation.
 func runSteps(header string, next func(*simulation) string, length int) ([]string, error) {
 	script, sim := []string{header}, newSimulation(makeModelServing(header))
 	err := runGuarded(sim, func() {
@@ -86,7 +89,7 @@ func runSteps(header string, next func(*simulation) string, length int) ([]strin
 	return script, err
 }
 
-// scriptedCluster is a simulation that records its steps.
+// scriptedCluster is a simulation that records its steps as a script, so that a failure can be replayed.
 type scriptedCluster struct {
 	*simulation
 	script []string
@@ -96,7 +99,7 @@ func newScriptedCluster(header string) *scriptedCluster {
 	return &scriptedCluster{newSimulation(makeModelServing(header)), []string{header}}
 }
 
-// do takes steps until the first violation.
+// do records and plays the given steps. It skips all steps after the first violation.
 func (c *scriptedCluster) do(steps ...string) {
 	for _, step := range steps {
 		if c.violation == nil {
@@ -106,8 +109,8 @@ func (c *scriptedCluster) do(steps ...string) {
 	}
 }
 
-// describeFailure returns a failing script and the log of its run. It reduces the script, unless the violation is of a check that
-// only the generator makes.
+// describeFailure formats a failing script and the log of its run. It shrinks the script first, unless replaying it
+// does not reproduce the failure, as happens with checks that only the generator makes.
 func describeFailure(script []string, err error) string {
 	if len(script) == 0 {
 		return ""
@@ -118,7 +121,7 @@ func describeFailure(script []string, err error) string {
 	return fmt.Sprintf("script:\n%s\nthe run:\n%s", strings.Join(script, "\n"), replayLog(script))
 }
 
-// runGuarded returns the violation of a run, or its panic as an error.
+// runGuarded calls run and returns the simulation's violation, if any. It converts a panic into an error.
 func runGuarded(sim *simulation, run func()) error {
 	return catchPanic(func() error {
 		run()
@@ -179,13 +182,13 @@ func parseScript(text string) []string {
 	return script
 }
 
-// kindOfFailure returns the first words of an error, which identify the invariant.
+// kindOfFailure returns the first two words of an error, which identify the violated invariant.
 func kindOfFailure(err error) string {
 	words := strings.Fields(err.Error())
 	return strings.Join(words[:min(2, len(words))], " ")
 }
 
-// shrink removes steps without which a script still fails in the same way, until shrinkTimeout.
+// shrink removes steps from a script as long as the script still fails in the same way. It stops after shrinkTimeout.
 func shrink(script []string, failure string) []string {
 	deadline := time.Now().Add(*shrinkTimeout)
 	fails := func(s []string) bool {

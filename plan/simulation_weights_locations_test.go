@@ -19,14 +19,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// simulatedBytes is the size of every model.
+// simulatedBytes is the size of every simulated model's weights.
 const simulatedBytes = 3 << 30
 
-// disks is what the simulation knows of weights without a claim.
+// disks is the simulated state of the weights that are downloaded to nodes or Pods instead of to a
+// PersistentVolumeClaim.
 type disks struct {
 	// folders are the complete downloads under hostPath, each as NODE/FOLDER.
 	folders []string
-	// areSlow: the download of a Pod lasts until the step "fetch".
+	// areSlow is true if a Pod's download lasts until the step "fetch" or "fetch-fails", instead of finishing
+	// immediately.
 	areSlow bool
 }
 
@@ -38,7 +40,8 @@ func hasHostPath(p *corev1.Pod) bool {
 	return slices.ContainsFunc(p.Spec.Volumes, func(v corev1.Volume) bool { return v.HostPath != nil })
 }
 
-// startFetch runs the init container of a Pod that has got its node, and reports whether the other containers wait for it.
+// startFetch starts the init container that downloads the weights of a newly scheduled Pod. It reports whether the
+// download is still running, so that the other containers have to wait.
 func (sim *simulation) startFetch(p *gangwaytesting.PodWrapper) (waits bool) {
 	if initcontainer.Of(&p.Spec) == nil {
 		return false
@@ -67,7 +70,8 @@ func (sim *simulation) endFetch(p *gangwaytesting.PodWrapper, succeed bool) {
 	p.Status.InitContainerStatuses = []corev1.ContainerStatus{{Name: initcontainer.Container, State: corev1.ContainerState{Terminated: end}, Ready: succeed}}
 }
 
-// endFetches ends the downloads of Pods. Those that have failed are tried again.
+// endFetches ends the unfinished downloads in the Pods' init containers with success or failure. Downloads that failed
+// earlier are retried with the same result.
 func (sim *simulation) endFetches(succeed bool) {
 	for _, pod := range sim.ownedPods() {
 		if initcontainer.Status(pod) == nil || initcontainer.HasFiles(pod) {
@@ -82,7 +86,8 @@ func (sim *simulation) endFetches(succeed bool) {
 	}
 }
 
-// checkPlace checks that a new Pod requests its room, and prefers only nodes that have its files.
+// checkWeightsLocation checks that a new Pod has a download init container exactly if it does not use a claim, requests
+// disk space for weights that it stores itself, and prefers only nodes that have its files.
 func (sim *simulation) checkPlace(pod *corev1.Pod, w *workloadv1alpha1.WeightsSpec) {
 	fetch := initcontainer.Of(&pod.Spec)
 	if (fetch == nil) != (w.ClaimName != "") {
@@ -114,8 +119,8 @@ func placeOf(w *workloadv1alpha1.WeightsSpec) download.Task {
 	return weightsmount.Files{Spec: w}.Request().Task
 }
 
-// checkRelease notes the commit that a plan lets Pods have, for weights without a claim. Under hostPath, it checks that the
-// nodes that serve have the files by then.
+// checkCommitRelease records the commit that a plan releases for new Pods, if the weights do not use a
+// PersistentVolumeClaim. With hostPath, it checks that the nodes of the Ready Pods already have the files.
 func (sim *simulation) checkRelease(p *pass) {
 	w, records := p.snapshot.ModelServing.Spec.Weights, p.plan.Status.Weights
 	if w == nil || w.ClaimName != "" || p.plan.Status.ObservedGeneration != p.snapshot.ModelServing.Generation || records[0].Commit == "" {
@@ -132,7 +137,8 @@ func (sim *simulation) checkRelease(p *pass) {
 	}
 }
 
-// TestSimulationWithPlaces is TestSimulationWithWeights with a user who also moves the weights between their three places.
+// TestSimulationWithPlaces extends TestSimulationWithWeights with a user who also moves the weights between their three
+// locations: a PersistentVolumeClaim, the Pod and the node.
 func TestSimulationWithPlaces(t *testing.T) { runGenerator(t) }
 
 func runWithPlaces(g *generator) ([]string, error) {
@@ -148,8 +154,9 @@ func runWithPlaces(g *generator) ([]string, error) {
 	return runSteps(header, withPlaces, length)
 }
 
-// TestWeightsWithoutAClaim runs each script in both places, with both types of rollout. Three groups serve with the weights x
-// when it begins. "downloads" lets the Job that resolves, and then those of the nodes, succeed.
+// TestWeightsWithoutAClaim runs each script with the weights in the Pods and on the nodes, under both rollout types.
+// Each script begins with three groups that serve the weights x. The macro "downloads" lets the Job that resolves the
+// commit succeed, and then the nodes' download Jobs.
 func TestWeightsWithoutAClaim(t *testing.T) {
 	const firstCommit = "0000000000000000000000000000000000000001"
 	for name, script := range map[string]string{

@@ -21,15 +21,16 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// volume is what the simulation knows of weights. Its hub is the worst case: each branch has moved before each download.
+// volume is the simulated state of the download Jobs and of the weights that are available to Pods. The simulated
+// Hugging Face Hub is the worst case: every branch moves to a new commit before each download.
 type volume struct {
-	// folders are those that Pods may get, each as PLACE:FOLDER.
+	// folders lists the weights that Pods may use, each as LOCATION:FOLDER.
 	folders []string
-	// commits is how many Jobs have succeeded.
+	// commits is the number of Jobs that have succeeded. It also numbers the simulated commits.
 	commits int
-	// jobs is how many Jobs were created.
+	// jobs is the number of Jobs that have been created.
 	jobs int
-	// reports has the termination messages of the Jobs that have ended.
+	// reports contains the termination message of each Job that has ended, keyed by the Job's UID.
 	reports map[types.UID]*corev1.ContainerStateTerminated
 }
 
@@ -39,7 +40,7 @@ func (v *volume) has(w *workloadv1alpha1.WeightsSpec) bool {
 	})
 }
 
-// endDownloads ends the Jobs that run. Without this step, a download takes for ever.
+// endDownloads ends the running download Jobs with success or failure. A simulated download never ends by itself.
 func (sim *simulation) endDownloads(succeed bool) {
 	for _, o := range sim.stores[jobs].list() {
 		job := o.(*batchv1.Job)
@@ -85,7 +86,7 @@ func (sim *simulation) endJob(job *batchv1.Job, report download.Report) {
 	sim.volume.reports[job.UID] = &corev1.ContainerStateTerminated{Message: string(message), FinishedAt: sim.timestamp()}
 }
 
-// observeWeights adds what controllers/gather reads of a download.
+// observeWeights adds the claim and the download Jobs to a snapshot, as controllers/gather does.
 func (sim *simulation) observeWeights(s *state.Snapshot) {
 	if s.ModelServing.Spec.Weights == nil && len(s.ModelServing.Status.Weights) == 0 {
 		return
@@ -116,7 +117,8 @@ func modelPath(p *corev1.Pod) string {
 	return ""
 }
 
-// checkWeights checks that a new Pod or PodGroup has its weights, and that a Pod has the same as the others of its template.
+// checkWeights checks that a Pod or PodGroup is created only after its weights are available, and that a new Pod gets
+// the same weights path as the other Pods of its role template.
 func (sim *simulation) checkWeights(o action.Object) {
 	t, _ := sim.template(o.GetLabels()[names.LabelRevision])
 	if !sim.volume.has(t.Weights) {
@@ -138,7 +140,7 @@ func (sim *simulation) checkWeights(o action.Object) {
 	}
 }
 
-// checkWeightsGate checks that a plan takes no step of a rollout whose weights are not on the volume.
+// checkWeightsGate checks that a plan does not advance a rollout whose weights are not available yet.
 func (sim *simulation) checkWeightsGate(p *pass) {
 	sim.checkRelease(p)
 	ms, planned := p.snapshot.ModelServing, &p.plan.Status
@@ -155,8 +157,8 @@ func (sim *simulation) checkWeightsGate(p *pass) {
 	}
 }
 
-// TestSimulationWithWeights is TestSimulation with a user who adds, changes and removes weights, and with downloads that take
-// long or fail.
+// TestSimulationWithWeights extends TestSimulation with a user who adds, changes and removes weights, and with
+// downloads that are slow or fail.
 func TestSimulationWithWeights(t *testing.T) { runGenerator(t) }
 
 func runWithWeights(g *generator) ([]string, error) {
@@ -175,7 +177,7 @@ func withWeights(seed uint64, next func(*simulation) string) func(*simulation) s
 	}
 }
 
-// TestWeights runs each script with both types of rollout. Three groups serve with the weights x when it begins.
+// TestWeights runs each script under both rollout types. Each script begins with three groups that serve the weights x.
 func TestWeights(t *testing.T) {
 	const firstCommit = "0000000000000000000000000000000000000001"
 	for name, script := range map[string]string{
@@ -233,7 +235,7 @@ func TestDrainSurgesWithTheOldWeights(t *testing.T) {
 		drain node-0 groups; run-now; expect ready 4 org--x; drain node-0 groups; run-now; expect ready 3 org--x`)
 }
 
-// checkScript replays steps that semicolons or lines separate.
+// checkScript replays a script whose steps are separated by semicolons or newlines, and fails the test on a violation.
 func checkScript(t *testing.T, text string) {
 	t.Helper()
 	script := parseScript(strings.ReplaceAll(text, ";", "\n"))
