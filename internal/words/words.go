@@ -1,4 +1,4 @@
-// Package words puts numbers, lists and the text of others into the sentences of messages.
+// Package words formats numbers, lists and untrusted text for use in human-readable messages.
 package words
 
 import (
@@ -7,7 +7,8 @@ import (
 	"unicode"
 )
 
-// Plural returns the form of a word that goes with n things, such as "is" or "are".
+// Plural returns the singular form (one) if n is 1, and the plural form (many) otherwise. For example, it chooses
+// between "is" and "are".
 func Plural(n int, one, many string) string {
 	if n == 1 {
 		return one
@@ -15,12 +16,12 @@ func Plural(n int, one, many string) string {
 	return many
 }
 
-// Count returns "1 Pod", "2 Pods" and so on.
+// Count returns n followed by the singular or plural noun, such as "1 Pod" or "2 Pods".
 func Count(n int, noun string) string {
 	return fmt.Sprintf("%d %s", n, Plural(n, noun, noun+"s"))
 }
 
-// Join returns "a", "a and b" or "a, b and c".
+// Join formats parts as an English list: "a", "a and b" or "a, b and c".
 func Join(parts []string) string {
 	if len(parts) < 2 {
 		return strings.Join(parts, "")
@@ -28,12 +29,13 @@ func Join(parts []string) string {
 	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1]
 }
 
-// Abridge returns "a, b", or "a, b and 3 more" if there are more names than the limit.
+// Abridge joins up to limit names with commas and counts the others, as in "a, b" or "a, b and 3 more".
 func Abridge(names []string, limit int) string {
 	return AndMore(strings.Join(names[:min(limit, len(names))], ", "), len(names)-limit)
 }
 
-// AndMore returns "a and 3 more", or only the text if the number of others is not positive.
+// AndMore appends the number of omitted items to text, as in "a and 3 more". It returns text unchanged if others is not
+// positive.
 func AndMore(text string, others int) string {
 	if others <= 0 {
 		return text
@@ -50,7 +52,8 @@ func Limit(items []string, limit int, format string) []string {
 	return append(items[:limit:limit], fmt.Sprintf(format, len(items)-limit))
 }
 
-// Printable returns a text as valid UTF-8, with a space for each character that would start a line or control a terminal.
+// Printable returns text as valid UTF-8, with a space in place of each non-printable character, such as a line break or
+// a terminal control code.
 func Printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsPrint(r) {
@@ -60,6 +63,6 @@ func Printable(text string) string {
 	}, text)
 }
 
-// ManagerNotRunning is the state of the finding that no manager runs. The console recognizes that finding by this state, because the
-// released type explain.Finding has no field for a cause.
+// ManagerNotRunning is the state of the finding that reports that no manager is running. The console recognizes that
+// finding by this state, because the released type explain.Finding has no field for a cause.
 const ManagerNotRunning = "not running"

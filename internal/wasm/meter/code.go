@@ -1,6 +1,7 @@
 package meter
 
-// See https://webassembly.github.io/spec/core/binary/.
+// These are type codes and opcodes of the WebAssembly binary format. See
+// https://webassembly.github.io/spec/core/binary/.
 const (
 	typeEmpty     = 0x40
 	typeFunction  = 0x60
@@ -34,7 +35,7 @@ const (
 	opVector       = 0xfd
 )
 
-// The globals that follow those of the module.
+// These constants number the globals that the rewriter appends to the module's own globals.
 const (
 	globalFuel = iota
 	globalStack
@@ -42,7 +43,8 @@ const (
 	addedGlobals
 )
 
-// code copies a function. Each call of it, and each turn of its loops, costs as much as if all of its code ran.
+// code copies a function body and adds fuel and stack accounting to it. Each call of the function, and each iteration
+// of its loops, costs as much fuel as if the whole body ran.
 func (w *rewriter) code() {
 	body := w.take(w.takeNumber())
 	rest, before := w.in, w.out
@@ -118,7 +120,7 @@ func (w *rewriter) instruction() {
 	case op == opCallIndirect, 0x28 <= op && op <= 0x3e: // Loads and stores.
 		w.number()
 		w.number()
-	case op == 0x0c, op == 0x0d, 0x20 <= op && op <= 0x26, op == 0x3f, op == 0x40: // Branches, variables, the memory's size.
+	case op == 0x0c, op == 0x0d, 0x20 <= op && op <= 0x26, op == 0x3f, op == 0x40: // Branches, locals, table access, and the memory size.
 		w.number()
 	case op == opConst, op == opConst+1:
 		w.skipNumber()
@@ -128,7 +130,8 @@ func (w *rewriter) instruction() {
 	}
 }
 
-// bulkInstructions follow the conversions 0 to 7. Those that are sized have a length on top of the stack.
+// bulkInstructions describes the instructions with the prefix opBulk, indexed by their number. Numbers 0 to 7 are
+// conversions without operands. A sized instruction takes a length from the top of the stack.
 var bulkInstructions = [...]struct {
 	operands int
 	sized    bool
@@ -167,16 +170,16 @@ func (w *rewriter) vectorInstruction() {
 		w.number()
 	}
 	switch {
-	case op == 12, op == 13: // A constant, or the lanes of a shuffle.
+	case op == 12, op == 13: // A vector constant, or the lane indexes of a shuffle.
 		w.copy(16)
-	case 21 <= op && op <= 34, 84 <= op && op <= 91: // A lane.
+	case 21 <= op && op <= 34, 84 <= op && op <= 91: // A lane index.
 		w.byte()
 	case op > 0xff:
 		w.fail("it has the instruction %#x %d, which is not in WebAssembly 2.0", opVector, op)
 	}
 }
 
-// spend emits: fuel -= amount; if fuel < 0 { fuel = refuel(stack) }.
+// spend emits the instructions that charge fuel: fuel -= amount; if fuel < 0 { fuel = refuel(stack) }.
 func (w *rewriter) spend(amount func()) {
 	fuel := w.globals + globalFuel
 	w.op(opGlobalGet, fuel)
@@ -198,7 +201,7 @@ func (w *rewriter) changeStack(op byte, frame uint32) {
 	w.op(opGlobalSet, w.globals+globalStack)
 }
 
-// push emits a positive constant. Its encoding has a sign.
+// push emits an i32.const instruction for a positive value. The operand is encoded as signed LEB128.
 func (w *rewriter) push(v uint32) {
 	for w.emit(opConst); v >= 0x40; v >>= 7 {
 		w.emit(byte(v) | 0x80)

@@ -1,14 +1,15 @@
-// Package meter rewrites a WebAssembly 2.0 module so that its host can stop it.
+// Package meter rewrites a WebAssembly 2.0 module so that its host can interrupt it.
 //
-// wazero's own deadlines do not suffice for a proxy. They start a goroutine for each call, count the time in which the
-// process is throttled, and are checked only in loops. Recursion escapes them, and since Go cannot preempt compiled
-// WebAssembly, the next garbage collection would stop the whole process. wazero also lets tables and stacks grow far beyond
-// the limit of the memory.
+// wazero's own deadlines are not sufficient for a proxy. They start a goroutine for each call, include the time during
+// which the process is throttled, and are checked only in loops. Recursion therefore escapes them, and because Go
+// cannot preempt compiled WebAssembly, the next garbage collection would block the whole process. wazero also lets
+// tables and stacks grow far beyond the memory limit.
 //
-// A rewritten module spends fuel in each function and loop. When none is left, it calls the import Module.Refuel with an
-// estimate of its stack's size in bytes. The host returns more fuel, or ends the call.
+// A rewritten module consumes fuel in each function and loop. When the fuel runs out, the module calls the imported
+// function Module.Refuel with an estimate of its stack size in bytes. The host either returns more fuel or aborts the
+// call.
 //
-// It also exports the globals that can change, so that the host can copy its state.
+// The rewritten module also exports its mutable numeric globals, so that the host can copy the module's state.
 package meter
 
 import (
@@ -18,20 +19,22 @@ import (
 	"strconv"
 )
 
-// The names of the import that is added, with the type (i32) -> i32.
+// Module and Refuel are the module name and the function name of the import that Rewrite adds. The function's type is
+// (i32) -> i32.
 const (
 	Module = "gangway"
 	Refuel = "refuel"
 )
 
-// BytesPerFuel is the amount of code that runs, or of memory that is copied, for one unit of fuel.
+// BytesPerFuel is the number of bytes of code that a module can run, or of memory that it can copy, for one unit of
+// fuel.
 const BytesPerFuel = 64
 
 const (
 	header = "\x00asm\x01\x00\x00\x00"
 
 	maxTables, maxTableSize = 4, 1 << 18
-	// Locals take little room in a module, and much in the compiler.
+	// The number of locals is limited because they take up few bytes in a module, but a lot of memory in the compiler.
 	maxLocals, maxTotalLocals = 50_000, 10_000_000
 )
 
@@ -50,27 +53,30 @@ const (
 	sectionDataCount
 )
 
-// rewriter copies a section while it reads it.
+// rewriter reads a module one section at a time, and copies each section to the output with the changes that metering
+// needs.
 type rewriter struct {
 	reader
-	// The numbers of these in the original are the indexes of what is added.
+	// types, imports and globals count these items in the original module. Added items are appended, so each count is
+	// also the index of the first added item.
 	types, imports, globals uint32
 	locals                  uint64
 	pages                   uint32
-	// variables are the indexes of the globals that hold a number and can change.
+	// variables lists the indexes of the mutable globals that have a numeric type.
 	variables []uint32
 }
 
-// Metered is a rewritten module.
+// Metered is a WebAssembly module to which Rewrite has added fuel metering.
 type Metered struct {
 	Binary []byte
-	// Pages is the initial size of its memory.
+	// Pages is the initial size of the module's memory, in WebAssembly pages.
 	Pages uint32
-	// Globals are the names of the exports that were added.
+	// Globals lists the names under which Rewrite has exported the module's mutable globals.
 	Globals []string
 }
 
-// Rewrite returns the module with metering and without custom sections. It checks all lengths, but not the types.
+// Rewrite adds fuel metering to a module and removes its custom sections. It validates all lengths, but does not
+// type-check the code.
 func Rewrite(module []byte) (Metered, error) {
 	rest, ok := bytes.CutPrefix(module, []byte(header))
 	if !ok {
@@ -146,7 +152,7 @@ func (w *rewriter) importSection() {
 	w.op(0, w.types)
 }
 
-// tableSection gives each table a maximum.
+// tableSection copies the table section, and gives each table a maximum size of at most maxTableSize.
 func (w *rewriter) tableSection() {
 	tables := w.extend(0, func() {
 		if t := w.byte(); t != typeFuncRef && t != typeExternRef {
@@ -238,7 +244,8 @@ func (w *rewriter) data() {
 	w.bytes()
 }
 
-// function copies the index of a function. Those of the module itself come after the added import.
+// function copies a function index. The indexes of the module's own functions are incremented, because the added import
+// precedes them.
 func (w *rewriter) function() {
 	index := uint64(w.takeNumber())
 	if index >= uint64(w.imports) {
@@ -247,7 +254,8 @@ func (w *rewriter) function() {
 	w.out = binary.AppendUvarint(w.out, index)
 }
 
-// valueType copies a type. Those of later versions have several bytes, so that the runtime would read other instructions.
+// valueType copies a single-byte value type. It rejects the multi-byte types of later WebAssembly versions, because the
+// runtime would then decode different instructions than the rewriter does.
 func (w *rewriter) valueType() {
 	if t := w.byte(); t == typeRef || t == typeRefNull || t >= 0x80 {
 		w.fail("it has the type %#x, which is not in WebAssembly 2.0", t)

@@ -6,8 +6,8 @@ import (
 	"math"
 )
 
-// reader reads the binary format. Methods copy what they read to out, except for those that take it. After an error, in
-// is empty and all values are 0.
+// reader parses the WebAssembly binary format. Its methods copy the bytes that they read to out, except for take and
+// takeNumber, which only consume them. After an error, in is empty and every read returns 0.
 type reader struct {
 	in, out []byte
 	err     error
@@ -68,7 +68,7 @@ func (r *reader) number() uint32 {
 	return v
 }
 
-// skipNumber copies a number of any size and sign.
+// skipNumber copies a signed or unsigned LEB128 number of any size without decoding it.
 func (r *reader) skipNumber() {
 	for more := true; more; {
 		more = r.byte()&0x80 != 0
@@ -77,7 +77,8 @@ func (r *reader) skipNumber() {
 
 func (r *reader) vector(element func()) { r.extend(0, element) }
 
-// extend copies a vector to which the caller appends elements, and returns its former length.
+// extend copies a vector and increases its encoded length by added. The caller must then emit the additional elements.
+// It returns the original length.
 func (r *reader) extend(added uint32, element func()) uint32 {
 	n := r.takeNumber()
 	r.emitNumber(n + added)

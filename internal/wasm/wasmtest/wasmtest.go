@@ -1,4 +1,4 @@
-// Package wasmtest provides the plugins of examples/wasm to tests.
+// Package wasmtest builds the example plugins in examples/wasm, so that tests can load them.
 package wasmtest
 
 import (
@@ -17,7 +17,8 @@ func build(target string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The tests of several packages run at the same time.
+	// Take a file lock, because the tests of several packages run concurrently and would otherwise build at the same
+	// time.
 	lock, err := os.Open(filepath.Join(root, "examples/wasm/package.json"))
 	if err != nil {
 		return nil, err
@@ -32,7 +33,8 @@ func build(target string) ([]byte, error) {
 	return os.ReadFile(filepath.Join(root, target))
 }
 
-// Module returns the plugin of NAME.ts, NAME.go or the crate NAME, and builds it if necessary.
+// Module returns the example plugin that is compiled from NAME.ts, NAME.go or the Rust crate NAME. It builds the plugin
+// if necessary.
 func Module(t testing.TB, name string) []byte {
 	t.Helper()
 	module, err := build("bin/wasm/" + name + ".wasm")

@@ -1,8 +1,9 @@
-// Package download has the script that downloads a model from Hugging Face to a volume, and all that its callers
-// must know: its command line, where it puts the files, and how to read what it reports.
+// Package download provides the Python script that downloads a model from the Hugging Face Hub to a volume. It also
+// defines everything that callers need to know about the script: its command line, where it puts the files, and the
+// format of its reports.
 //
-// The script runs in the user's image, with the client library of that image. Its modules are in the folder script,
-// and pack.py makes them small enough for a Pod.
+// The script runs in the user's image, and uses that image's Hugging Face client library. Its modules are in the script
+// directory, and pack.py shrinks them so that they fit in a Pod spec.
 package download
 
 import (
@@ -15,69 +16,74 @@ import (
 	"strings"
 )
 
-// ExitNeedsUser is the exit code of a download that will fail again until someone corrects a name, a token or the
+// ExitNeedsUser is the exit code of a download that will keep failing until the user corrects a name, a token or the
 // volume. After any other failure, a later attempt may succeed.
 const ExitNeedsUser = 3
 
-// CacheFolder is a folder in the root of the volume for what engines compile. A download creates it, and lets every
-// user write to it.
+// CacheFolder is the directory, in the root of the weights volume, in which engines store their compilation caches. A
+// download creates it and makes it writable for all users.
 const CacheFolder = "caches"
 
-// PrefixOfSecret begins the variables whose token and proxies the script prefers to those without the prefix.
+// PrefixOfSecret is the prefix of the environment variables that come from the download's Secret. The script prefers a
+// token or proxy setting with this prefix to the unprefixed variable.
 const PrefixOfSecret = "GANGWAY_SECRET_"
 
-// Task says what the script does.
+// Task selects where the download script stores the files, or that it only resolves a revision.
 type Task string
 
 const (
-	// ToPVC downloads to a volume of its own.
+	// ToPVC downloads to a dedicated PersistentVolumeClaim.
 	ToPVC Task = ""
-	// ToNode downloads to a folder of the node, and leaves 15% of that disk free.
+	// ToNode downloads to a directory on the node, and leaves 15% of that disk free.
 	ToNode Task = "ToNode"
-	// ToPod downloads to a folder of the Pod.
+	// ToPod downloads to a directory in the Pod's own storage.
 	ToPod Task = "ToPod"
-	// Resolve reports the commit and the size of the files, and checks that they may be read. It needs no volume.
+	// Resolve reports the revision's commit and the size of the files, and checks that the files are accessible. It
+	// does not need a volume.
 	Resolve Task = "Resolve"
 )
 
-// Format chooses between the two copies of the weights that Mistral's repositories have. Request.Include overrides it.
+// Format selects which copy of the weights to download from a Mistral repository, which can contain them in two
+// formats. Request.Include overrides the Format.
 type Format string
 
 const (
-	// Usual takes the copy in the format of Hugging Face, if there is one.
+	// Usual selects the weights in the Hugging Face format, if the repository has them.
 	Usual Format = ""
-	// HuggingFace is Usual, by the name that a status shows.
+	// HuggingFace selects the same files as Usual. It is the name that appears in a status.
 	HuggingFace Format = "HuggingFace"
-	// Mistral takes Mistral's own copy, if there is one.
+	// Mistral selects the weights in Mistral's own format, if the repository has them.
 	Mistral Format = "Mistral"
-	// Auto is Mistral for a repository that has only Mistral's tokenizer, and otherwise Usual.
+	// Auto acts like Mistral if the repository has only Mistral's tokenizer, and like Usual otherwise.
 	Auto Format = "Auto"
 )
 
-// mistralSuffix ends the name of a folder with Mistral's copy.
+// mistralSuffix is appended to the name of a directory that contains weights in Mistral's format.
 const mistralSuffix = "-mistral"
 
-// Request says which files to download.
+// Request specifies which files the script downloads.
 type Request struct {
-	// Model is the name of a repository, such as Qwen/Qwen3-8B.
+	// Model is the name of a Hugging Face repository, such as Qwen/Qwen3-8B.
 	Model string
 	// Revision is a branch, a tag or a commit. The default is main.
 	Revision string
-	// Include has patterns for the names of the files. Without any, the script takes one format of the weights.
+	// Include lists patterns for the names of the files to download. If it is empty, the script downloads the weights
+	// in a single format.
 	Include []string
 	Format  Format
 	Task    Task
-	// Additional repositories go to the same volume, in the Usual format.
+	// Additional lists further repositories to download to the same volume, in the Usual format.
 	Additional []Repository
 }
 
-// Repository has the fields of a Request that differ for each additional repository.
+// Repository specifies one of the additional repositories of a Request. Its fields have the same meaning as in Request.
 type Repository struct {
 	Model, Revision string
 	Include         []string
 }
 
-// Path returns the folder of a request whose Revision and Format are those of a Complete report.
+// Path returns the directory that contains the downloaded files, relative to the root of the volume. The request's
+// Revision and Format must be the Commit and Format of a Complete report.
 func (r Request) Path() string {
 	if r.Format == Mistral {
 		return Path(r.Model, r.Revision+mistralSuffix, nil)
@@ -85,7 +91,8 @@ func (r Request) Path() string {
 	return Path(r.Model, r.Revision, r.Include)
 }
 
-// Command returns the command of a container that has the root of the volume at mountPath.
+// Command returns the container command that runs the download script. The container must mount the root of the volume
+// at mountPath.
 func Command(mountPath string, request Request) []string {
 	arguments := Repository{Model: request.Model, Revision: request.Revision, Include: request.Include}.arguments()
 	arguments["format"], arguments["task"] = request.Format, request.Task
@@ -114,25 +121,28 @@ func (r Repository) arguments() map[string]any {
 	}
 }
 
-// Argument returns maps and lists of strings as JSON, for the command of a container.
+// Argument encodes a value made of maps, lists and strings as JSON that is safe to use in a container's command.
 func Argument(value any) string {
-	argument, _ := json.Marshal(value) // Strings always have a JSON form.
-	// The kubelet would replace $(HF_TOKEN) in a name with the token. JSON can spell the dollar sign without one.
+	argument, _ := json.Marshal(value) // Encoding strings cannot fail.
+	// Use the JSON escape for dollar signs, because the kubelet would otherwise expand $(HF_TOKEN) in a name to the
+	// token.
 	return strings.ReplaceAll(string(argument), "$", `\u0024`)
 }
 
-// Path returns the folder of a finished download, relative to the root of the volume. Pods and volumes outlive an
-// upgrade of Gangway, so the result must never change.
+// Path returns the directory of a finished download, relative to the root of the volume. Pods and volumes outlive a
+// Gangway upgrade, so the result must never change between releases.
 func Path(model, commit string, include []string) string {
 	return path.Join(modelFolder(model), commit+folderSuffix(include))
 }
 
-// modelFolder has all downloads of one model. The hub forbids "--" in names, so no two models share a folder.
+// modelFolder returns the directory that contains all downloads of one model. The Hugging Face Hub forbids "--" in
+// names, so two models cannot share a directory.
 func modelFolder(model string) string {
 	return "weights/" + strings.ReplaceAll(model, "/", "--")
 }
 
-// folderSuffix separates the downloads of one commit that have different files. The order of patterns has no meaning.
+// folderSuffix returns a hash of the include patterns, or "" if there are none, so that downloads of different files
+// from one commit get different directories. The order of the patterns does not matter.
 func folderSuffix(include []string) string {
 	if len(include) == 0 {
 		return ""

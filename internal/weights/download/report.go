@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// maxReportBytes is what the kubelet keeps of a termination message.
+// maxReportBytes is the maximum size of a report, which is the kubelet's size limit for a termination message.
 const maxReportBytes = 4096
 
 var (
@@ -15,26 +15,29 @@ var (
 	reasonPattern = regexp.MustCompile(`^[A-Z][A-Za-z]{0,63}$`)
 )
 
-// Report is a line of the script's log. The script prints its progress every five seconds. Its last report is either
-// Complete or has a Reason, and is also the termination message of the container.
+// Report is one JSON line in the download script's log. The script reports its progress every five seconds. Its last
+// report either is Complete or has a Reason, and is also the container's termination message.
 type Report struct {
-	// Commit is what the revision was resolved to. It is empty if the download failed before that.
+	// Commit is the commit hash to which the revision resolved. It is empty if the download failed before resolving the
+	// revision.
 	Commit string `json:"commit"`
-	// Additional has the commits of Request.Additional, in the same order. Only a Complete report has them.
+	// Additional lists the commits of the repositories in Request.Additional, in the same order. It is set only in a
+	// Complete report.
 	Additional []string `json:"additional,omitempty"`
-	// Format is Mistral in a Complete report whose files are another copy than the usual one, and otherwise Usual.
+	// Format is Mistral in a Complete report if the script downloaded Mistral's copy of the weights instead of the
+	// usual copy. Otherwise it is Usual.
 	Format Format `json:"format,omitempty"`
-	// Bytes is how much of Total is on the volume.
+	// Bytes is how many of the Total bytes are already on the volume.
 	Bytes int64 `json:"bytes"`
 	Total int64 `json:"total"`
-	// Complete is true when all files are in the folder that Path names.
+	// Complete is true when all files are in the directory that Path returns.
 	Complete bool `json:"complete"`
-	// Reason is the kind of a failure, in the form of a condition's reason. docs/weights.md lists them.
+	// Reason identifies the kind of failure, in the format of a condition's reason. docs/weights.md lists the values.
 	Reason string `json:"reason"`
-	// Message has the cause of a failure and the way out. In a Complete report it is a warning, and in
-	// one of progress it says what the download waits for.
+	// Message describes the cause of a failure and how to fix it. In a Complete report it is a warning, and in a
+	// progress report it says what the download is waiting for.
 	Message string `json:"message"`
-	// RetryAfterSeconds is how long the hub asked to be left alone.
+	// RetryAfterSeconds is how long the Hugging Face Hub asked the client to wait before retrying.
 	RetryAfterSeconds int `json:"retryAfterSeconds"`
 }
 
@@ -43,7 +46,8 @@ func IsCommit(revision string) bool {
 	return commitPattern.MatchString(revision)
 }
 
-// LastReport returns the last report in a termination message or in the end of a log, and skips all other lines.
+// LastReport returns the last valid report in a termination message or in the tail of a log. It skips all other lines,
+// and returns false if there is no report.
 func LastReport(text string) (Report, bool) {
 	for _, line := range slices.Backward(strings.Split(text, "\n")) {
 		if len(line) > maxReportBytes {
@@ -58,8 +62,8 @@ func LastReport(text string) (Report, bool) {
 	return Report{}, false
 }
 
-// isValid guards against what the user's image may print: the commit becomes part of a path, and the reason part of
-// a status.
+// isValid reports whether the report is well formed. The user's image could print anything, and the commit becomes part
+// of a path and the reason part of a status.
 func (r Report) isValid() bool {
 	if r.Bytes < 0 || r.Bytes > r.Total || r.RetryAfterSeconds < 0 {
 		return false

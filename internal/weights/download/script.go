@@ -6,14 +6,16 @@ import (
 	"strings"
 )
 
-// packed has a line that identifies the sources, and a line with the modules of the folder script, as pack.py has shortened
-// and compressed them. It is a file of the repository, so its bytes depend on no version of Go.
+// packed contains two lines. The first identifies the sources, and the second contains the modules of the script
+// directory, minified and compressed by pack.py. The file is checked in, so that its bytes do not depend on the Go
+// version.
 //
 //go:embed packed.txt
 var packed string
 
-// script returns the program of a download. A container gets nothing from Gangway but its command, which each Pod repeats
-// in etcd. So the program is packed, in a way that needs nothing but what huggingface_hub needs too.
+// script returns the Python program that performs a download. The container's command is the only way to deliver the
+// program, and every Pod stores its own copy of the command in etcd. The program is therefore compressed, in a way that
+// needs only Python modules that huggingface_hub also needs.
 func script() string {
 	_, modules, _ := strings.Cut(strings.TrimSpace(packed), "\n")
 	return `import base64,zlib
@@ -22,5 +24,5 @@ exec(compile(s,'download','exec'))
 main(s)`
 }
 
-// HasCurrentScript reports whether a command has the script of this release.
+// HasCurrentScript reports whether a container's command contains this release's version of the download script.
 func HasCurrentScript(command []string) bool { return slices.Contains(command, script()) }

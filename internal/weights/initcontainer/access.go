@@ -13,22 +13,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// A download gets all that the engine has for reaching the hub. The hard part is the files: a variable from envFrom can name
-// any path, and Gangway reads no ConfigMap or Secret of a model. So where a variable may be hidden, the download gets each
-// volume that can hold no more than settings. It runs as the engine's user, and has the engine's envFrom anyway.
+// The download container gets everything that the engine uses to reach the Hugging Face Hub. Files are the difficult
+// part: a variable from envFrom can name any path, and Gangway does not read a model's ConfigMaps or Secrets. So if a
+// variable may be hidden in this way, the download mounts every volume that can contain only settings. This grants
+// little extra access, because the download runs as the engine's user and has the engine's envFrom anyway.
 
 var (
-	// usualAuthorities matches where libraries look for certificate authorities without any variable, and usualToken where they
-	// look for the token of the hub.
+	// standardCAPaths matches the paths where libraries look for CA certificates by default. standardTokenPath matches
+	// the default location of the Hugging Face token.
 	usualAuthorities = regexp.MustCompile(`^/(etc/ssl|etc/pki|usr/lib/ssl)(/|$)|/certifi(/|$)`)
 	usualToken       = regexp.MustCompile(`/\.cache/huggingface(/token)?$`)
-	// likelyAuthorities matches the paths that people choose for authorities.
+	// likelyCAPaths matches the paths at which users commonly mount CA certificates.
 	likelyAuthorities = regexp.MustCompile(`(?i)cert|ssl|tls|pki|trust|authorit|\bca\b|\.(pem|crt)$`)
 	driverOfSecrets   = regexp.MustCompile(`secret|cert|vault`)
 )
 
-// AddHubAccess gives a download the engine's files and token for the hub, and lets the keys of a Secret take precedence. The name of
-// the Secret can be empty. The engine's Pod must have all its volumes and variables by now. The download can be nil.
+// AddHubAccess gives the download container c the files and the token that the engine uses to reach the Hugging Face
+// Hub. Keys in the named Secret take precedence. c can be nil, and secretName can be empty. Call it only after all
+// volumes and environment variables have been added to the engine's Pod.
 func AddHubAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
 	if c == nil {
 		return
@@ -47,8 +49,9 @@ func AddHubAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
 	}
 }
 
-// preferSecret adds the engine's token, since the Secret may have only a mirror. If the Secret has a token or a proxy, the script
-// finds that key under a prefix, and prefers it.
+// preferSecret configures a download that has its own Secret. It still adds the engine's token, because the Secret may
+// specify only a mirror. If the Secret does contain a token or a proxy, the script finds that key under a prefix and
+// prefers it.
 func preferSecret(c, server *corev1.Container, secretName string) {
 	addVariables(c, server, func(name string) bool { return name == tokenVariable })
 	mayHideKey := func(v corev1.EnvVar) bool { return strings.HasSuffix(v.Name, "_TOKEN") || isForProxy(v.Name) }
@@ -57,8 +60,9 @@ func preferSecret(c, server *corev1.Container, secretName string) {
 	}
 }
 
-// mayHaveAccess reports whether a mount of the engine can have certificate authorities or a token. The weaker the evidence, the
-// fewer kinds of volumes count, because a claim or a folder of the node can keep a Job from starting.
+// mayContainHubFiles reports whether one of the engine's mounts may contain CA certificates or a Hugging Face token.
+// The weaker the evidence, the fewer volume types qualify, because mounting a PersistentVolumeClaim or a hostPath can
+// keep a Job from starting.
 func mayHaveAccess(v *corev1.Volume, mount corev1.VolumeMount, server *corev1.Container, hasSecret bool) bool {
 	hasHiddenVariables := len(server.EnvFrom) > 0 || slices.ContainsFunc(server.Env, func(v corev1.EnvVar) bool {
 		return (namesFile(v.Name) || v.Name == "HF_HOME") && (v.ValueFrom != nil || strings.Contains(v.Value, "$("))
@@ -73,10 +77,11 @@ func mayHaveAccess(v *corev1.Volume, mount corev1.VolumeMount, server *corev1.Co
 	return (hasHiddenVariables || isHomeOfToken(mount, server)) && hasOnlySettings(v)
 }
 
-// hasKnownFile reports whether a mount has the usual authorities, or a file that a variable names.
+// hasKnownFile reports whether a mount is at a standard location for CA certificates, or provides a certificate or
+// token file that one of the server's environment variables names.
 func hasKnownFile(mount corev1.VolumeMount, server *corev1.Container) bool {
 	isNamed := func(v corev1.EnvVar) bool {
-		// SSL_CERT_DIR can list several folders, and a mount can be one file in them.
+		// SSL_CERT_DIR can list several directories, and a mount can be a single file in one of them.
 		return namesFile(v.Name) && slices.ContainsFunc(strings.Split(v.Value, ":"), func(named string) bool {
 			return path.IsAbs(named) && (isWithin(named, mount.MountPath) || isWithin(mount.MountPath, named))
 		})
@@ -89,17 +94,19 @@ func isHomeOfToken(mount corev1.VolumeMount, server *corev1.Container) bool {
 	return usualToken.MatchString(path.Clean(mount.MountPath)) || slices.ContainsFunc(server.Env, isHome)
 }
 
-// hasOnlySettings reports whether a volume is small, and can be mounted by any Pod of the namespace on any node.
+// hasOnlySettings reports whether a volume is of a type that contains only configuration or secrets. Such a volume is
+// small, and any Pod in the namespace can mount it on any node.
 func hasOnlySettings(v *corev1.Volume) bool {
-	// A file of the downward API can name the engine's container, which a Job lacks.
+	// A downward API file can refer to the engine's container, which does not exist in a Job's Pod.
 	describesPod := func(s corev1.VolumeProjection) bool { return s.DownwardAPI != nil }
 	return v.ConfigMap != nil || v.Secret != nil ||
 		v.Projected != nil && !slices.ContainsFunc(v.Projected.Sources, describesPod) ||
 		v.CSI != nil && driverOfSecrets.MatchString(v.CSI.Driver)
 }
 
-// followWriters handles authorities or a token that the user's init containers write to an emptyDir. The download gets that
-// volume and runs after them, unless one of them needs the weights.
+// runAfterWriters handles CA certificates or a token that the user's init containers write to an emptyDir. It mounts
+// that volume in the download container, and moves the download after those init containers, unless one of them needs
+// the weights.
 func followWriters(pod *corev1.PodSpec, server *corev1.Container) {
 	for _, mount := range server.VolumeMounts {
 		if v := volumeOf(pod, mount); v == nil || v.EmptyDir == nil || !hasKnownFile(mount, server) {
@@ -116,7 +123,7 @@ func followWriters(pod *corev1.PodSpec, server *corev1.Container) {
 	}
 }
 
-// lastToMount returns the index of the last of the user's containers that mounts a volume, or -1.
+// lastToMount returns the index of the last container, other than the download, that mounts the volume, or -1.
 func lastToMount(containers []corev1.Container, volume string) int {
 	for i, c := range slices.Backward(containers) {
 		if !isDownload(c) && slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == volume }) {
@@ -141,14 +148,16 @@ func volumeOf(pod *corev1.PodSpec, mount corev1.VolumeMount) *corev1.Volume {
 	return &pod.Volumes[i]
 }
 
-// addMount adds a mount of the engine, with the variables of its subPathExpr.
+// addMount copies one of the engine's volume mounts to c, along with the environment variables that its subPathExpr
+// refers to.
 func addMount(c *corev1.Container, mount corev1.VolumeMount, server *corev1.Container) {
 	mount.MountPath = path.Clean(mount.MountPath)
 	weightsmount.AddMounts(c, mount)
 	addVariables(c, server, func(name string) bool { return refersTo(mount.SubPathExpr, name) })
 }
 
-// addVariables appends the engine's variables that are wanted and that the container lacks.
+// addVariables copies the server's environment variables that isWanted selects, and the variables that they refer to,
+// unless c already has them.
 func addVariables(c, server *corev1.Container, isWanted func(name string) bool) {
 	for _, v := range withReferences(server.Env, isWanted) {
 		if !slices.ContainsFunc(c.Env, func(own corev1.EnvVar) bool { return own.Name == v.Name }) {

@@ -14,15 +14,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// An engine that is offline looks a repository up in the cache of Hugging Face's client, which maps its name to a commit. Models
-// and revisions that share a volume need different commits, so each Pod has its own cache, with links to the volume.
+// In offline mode, an engine looks up a repository in the Hugging Face client's cache, which maps the repository's name
+// to a commit. Models and revisions that share a volume can need different commits, so each Pod has its own cache, with
+// symbolic links to the volume.
 //
-// Pods outlive an upgrade of Gangway, so nothing that this file gives them may change. A golden file pins it.
+// Pods outlive a Gangway upgrade, so nothing that this file adds to them may change. A golden file enforces this.
 
 //go:embed link.py
 var linkScript string
 
-// EnvHubCache is the variable with the folder in which an engine finds weights.additional.
+// EnvHubCache is the environment variable that names the cache directory in which an engine finds the repositories of
+// weights.additional.
 const EnvHubCache = "HF_HUB_CACHE"
 
 const (
@@ -30,13 +32,14 @@ const (
 	hubCachePath   = "/gangway/hub"
 )
 
-// AdditionalFolder returns where link.py puts a commit of an additional repository. It is for the flags that take only a path.
+// AdditionalFolder returns the directory at which link.py makes a commit of an additional repository available. Use it
+// for engine flags that accept only a path, not a repository name.
 func AdditionalFolder(model, commit string) string {
 	return path.Join(hubCachePath, "models--"+strings.ReplaceAll(model, "/", "--"), "snapshots", commit)
 }
 
-// giveHubCache adds the cache, and the init container that fills it. That container comes last, because the download may have
-// to run after the user's init containers.
+// addHubCache adds a Hugging Face cache volume to the Pod, and the init container that fills it with links. That
+// container runs last, because the download may have to run after the user's init containers.
 func giveHubCache(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 	linker := ContainerBefore(engine.Read(pod).Container(), LinksContainer)
 	if !engine.IsOfficialImage(linker.Image) {
@@ -67,7 +70,8 @@ func linksArgument(files weightsmount.Files) string {
 	return download.Argument(links)
 }
 
-// HasAdditional reports whether a Pod gets the commits in files.Additional. It is true for a spec without additional repositories.
+// HasAdditional reports whether the Pod is set up with the commits in files.Additional. It returns true if the spec has
+// no additional repositories.
 func HasAdditional(pod *corev1.PodSpec, files weightsmount.Files) bool {
 	return len(files.Spec.Additional) == 0 || slices.ContainsFunc(pod.InitContainers, func(c corev1.Container) bool {
 		return c.Name == LinksContainer && slices.Contains(c.Command, linksArgument(files))

@@ -13,27 +13,29 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// Gangway's init containers have the CPU and the memory of the engine, so they pass the same limits on these two resources.
-// For any other resource, what one namespace demands does harm in another: a limit of ephemeral storage lets the kubelet
-// evict the Pod, and some device plugins refuse GPUs in an init container. So these resources are set only after a rejection, or
-// to override a LimitRange's default (devices.go).
+// Gangway's init containers copy the engine's CPU and memory, so they satisfy the same namespace limits for these two
+// resources. For any other resource, a setting that one namespace requires is harmful in another: an ephemeral storage
+// limit lets the kubelet evict the Pod, and some device plugins reject GPUs in an init container. These resources are
+// therefore set only after the API server has rejected the Pod, or to override a LimitRange's default (see devices.go).
 
 const storage = corev1.ResourceEphemeralStorage
 
-// defaultStorageLimit matches how the API server refuses a request above the limit that a LimitRange has filled in.
+// defaultStorageLimit matches the API server's error for an ephemeral storage request that exceeds a LimitRange's
+// default limit. It captures that limit.
 var defaultStorageLimit = regexp.MustCompile(`must be less than or equal to ephemeral-storage limit of ([\d.]+[a-zA-Z]*)`)
 
-// requestWithoutLimit is how the API server refuses a device of which a LimitRange has filled in only the request. The refusal
-// does not name the device.
+// requestWithoutLimit is the API server's error for a device for which a LimitRange has defaulted the request but not
+// the limit. The error does not name the device.
 const requestWithoutLimit = "Limit must be set for non overcommitable resources"
 
-// IsAdded reports whether an init container is one of Gangway's.
+// IsAdded reports whether an init container was added by Gangway, and not by the user.
 func IsAdded(c corev1.Container) bool {
 	return c.Name == Container || c.Name == CachesContainer || c.Name == AdaptersContainer || c.Name == LinksContainer
 }
 
-// UntilAdmitted calls create with a Pod, and again with each concession that Gangway's init containers can make to a refusal.
-// It leaves the last form in pod, and returns the last error.
+// UntilAdmitted calls create with the Pod. If the API server rejects the Pod, UntilAdmitted adjusts the resources of
+// Gangway's init containers and retries, for as long as an adjustment changes the outcome. It leaves the last effective
+// version in pod, and returns the last error.
 func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 	err := create(pod)
 	for isRefusal(err) && slices.ContainsFunc(pod.Spec.InitContainers, IsAdded) {
@@ -43,7 +45,7 @@ func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 		}
 		nextErr := create(next)
 		if nextErr != nil && nextErr.Error() == err.Error() {
-			break // The refusal is not about these containers.
+			break // The same error means that the rejection is not about these containers.
 		}
 		*pod, err = *next, nextErr
 	}
@@ -53,7 +55,8 @@ func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 	return err
 }
 
-// concede returns false once the containers have nothing left to concede to a refusal.
+// adjustResources changes the ephemeral storage or the devices of Gangway's init containers to address the API server's
+// rejection message. It returns false if there is nothing left to adjust.
 func concede(pod *corev1.PodSpec, refusal string) (hasChanged bool) {
 	server := engine.Read(pod).Container()
 	for i := range pod.InitContainers {
@@ -73,8 +76,9 @@ func concede(pod *corev1.PodSpec, refusal string) (hasChanged bool) {
 	return hasChanged
 }
 
-// concedeDevice first sets the container's limit for a device to 0, since a LimitRange gives its maximum to a container without a
-// limit. If a minimum or a ratio refuses 0, the container asks for the engine's number. The engine later reuses these devices.
+// adjustDeviceLimit changes an init container's limit for a device, and reports whether it did. It first tries 0,
+// because a LimitRange assigns its maximum to a container without a limit. If a minimum or a ratio rules out 0, it uses
+// the engine's limit. The engine later reuses these devices.
 func concedeDevice(c, server *corev1.Container, name corev1.ResourceName, refusal string) bool {
 	own, isStated := c.Resources.Limits[name]
 	switch {
@@ -97,8 +101,8 @@ func concedeStorage(c *corev1.Container, pod *corev1.PodSpec, server *corev1.Con
 	case !isLimited:
 		return raiseDefaultLimit(c, len(pod.Containers), refusal)
 	}
-	// The room for the files has raised the limit above the maximum of a LimitRange. The files may still fit into the limit of the
-	// engine.
+	// Adding space for the weights has raised the limit above a LimitRange's maximum. The files may still fit within
+	// the engine's own limit.
 	ofEngine, files := server.Resources.Limits[storage], request.Value()-storageOfOthers(pod).request
 	if limit.Cmp(ofEngine) <= 0 || files >= ofEngine.Value() || !strings.Contains(refusal, "maximum") {
 		return false
@@ -110,7 +114,7 @@ func concedeStorage(c *corev1.Container, pod *corev1.PodSpec, server *corev1.Con
 	return true
 }
 
-// copyStorage gives a container the engine's request and limit of ephemeral storage, and reports whether the engine has either.
+// copyStorage copies the engine's ephemeral storage request and limit to c, and reports whether the engine has either.
 func copyStorage(c, server *corev1.Container) bool {
 	request, isRequested := server.Resources.Requests[storage]
 	if isRequested {
@@ -123,7 +127,9 @@ func copyStorage(c, server *corev1.Container) bool {
 	return isRequested || isLimited
 }
 
-// raiseDefaultLimit gives the download a limit with room for the files, and for the default limit of each container.
+// raiseDefaultLimit gives the download container an ephemeral storage limit that covers the weights plus the
+// LimitRange's default limit for each container. It takes that default from the rejection message, and reports whether
+// it set a limit.
 func raiseDefaultLimit(c *corev1.Container, containers int, refusal string) bool {
 	match := defaultStorageLimit.FindStringSubmatch(refusal)
 	if match == nil || c.Name != Container {
@@ -138,7 +144,8 @@ func raiseDefaultLimit(c *corev1.Container, containers int, refusal string) bool
 	return true
 }
 
-// RemoveConcessions removes all that UntilAdmitted and DeclineDevices may have changed. It edits the Pod in place, so pass a copy.
+// RemoveConcessions undoes the resource adjustments that UntilAdmitted and DeclineDevices may have made, by removing
+// everything except CPU and memory from Gangway's init containers. It edits the Pod in place, so pass a copy.
 func RemoveConcessions(pod *corev1.PodSpec) {
 	for i := range pod.InitContainers {
 		if c := &pod.InitContainers[i]; IsAdded(*c) {

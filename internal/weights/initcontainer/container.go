@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// The Pods of all releases have the container that this file builds, so it must never change. Pods since Gangway 0.6.0, and all
-// Jobs, also get AddHubAccess.
+// Pods created by every release contain the container that this file builds, so it must never change. Pods since
+// Gangway 0.6.0, and all Jobs, also get the additions of AddHubAccess.
 
 const tokenVariable = "HF_TOKEN"
 
@@ -25,8 +25,9 @@ var (
 // on its node.
 var NoGPUs = corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"}
 
-// NewDownload returns the container of a download, for a Job or a Pod, without a command. It has the engine's image and user, the
-// engine's variables for the hub with the mounts that they name, and the keys of a Secret, whose name can be empty.
+// NewDownload returns the download container for a Job or a Pod, without a command. The container has the engine's
+// image and user, the engine's environment variables for the Hugging Face Hub, and the mounts that those variables
+// refer to. It also gets the keys of the named Secret, unless secretName is empty.
 func NewDownload(name string, pod *corev1.PodSpec, secretName string) corev1.Container {
 	server := engine.Read(pod).Container().DeepCopy()
 	c := ContainerBefore(server, name)
@@ -47,7 +48,8 @@ func keysOf(secretName, prefix string) corev1.EnvFromSource {
 	return corev1.EnvFromSource{Prefix: prefix, SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: secretName}}}
 }
 
-// withReferences returns the wanted variables, and the earlier variables to which their values refer, such as the password of a proxy.
+// withReferences returns the environment variables that isWanted selects, plus the earlier variables that their values
+// refer to, such as a proxy's password.
 func withReferences(all []corev1.EnvVar, isWanted func(name string) bool) (env []corev1.EnvVar) {
 	for _, v := range slices.Backward(all) {
 		if isWanted(v.Name) || slices.ContainsFunc(env, func(later corev1.EnvVar) bool { return refersTo(later.Value, v.Name) }) {
@@ -70,7 +72,8 @@ func namesFile(variable string) bool {
 	return slices.Contains(certificateVariables, variable) || variable == "HF_TOKEN_PATH"
 }
 
-// certificateMounts returns the mounts of the engine that have the authorities of a proxy or mirror, or the token.
+// certificateMounts returns the engine's mounts that contain the CA certificates of a proxy or mirror, or the Hugging
+// Face token.
 func certificateMounts(pod *corev1.PodSpec, server *corev1.Container) (mounts []corev1.VolumeMount) {
 	for _, mount := range server.VolumeMounts {
 		if v := volumeOf(pod, mount); v != nil && isConfiguration(v) && hasCertificates(mount.MountPath, server.Env) {
@@ -80,7 +83,8 @@ func certificateMounts(pod *corev1.PodSpec, server *corev1.Container) (mounts []
 	return mounts
 }
 
-// isConfiguration reports whether a volume has the same content in any Pod, and can be mounted beside the engine.
+// isConfiguration reports whether a volume has the same content in every Pod, and can be mounted while the engine also
+// mounts it.
 func isConfiguration(v *corev1.Volume) bool {
 	return v.ConfigMap != nil || v.Secret != nil || v.Projected != nil || v.HostPath != nil
 }

@@ -12,15 +12,15 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// A LimitRange gives its default, or else its maximum, to each container that does not state a limit. A Pod reserves the devices of
-// its largest init container for as long as it exists, so a maximum of 4 GPUs would make an engine with 1 GPU occupy 4. The API server
-// admits such a Pod, so only its response to a dry run shows the problem.
+// A LimitRange assigns its default, or else its maximum, to each container that does not set a limit. A Pod reserves
+// the devices of its largest init container for its whole lifetime, so a maximum of 4 GPUs would make an engine with 1
+// GPU occupy 4. The API server admits such a Pod, so the problem is visible only in its response to a dry run.
 
-// DeclineDevices keeps admission from giving devices to the containers that Gangway adds, or limits them to the namespace's
-// minimum. It reports whether it has changed the Pod.
+// DeclineDevices keeps admission from assigning devices, such as GPUs, to the containers that Gangway adds. It sets
+// their device limits to 0, or to the namespace's minimum. It reports whether it changed the Pod.
 //
-// dryRun must store the API server's response in its argument. If the dry run is rejected, for example by a full quota, it does not show
-// which devices the containers would get. They then decline engineDevices.
+// dryRun must store the API server's response in its argument. A rejected dry run, for example because of a full quota,
+// does not show which devices the containers would get. In that case, DeclineDevices sets the limits for engineDevices.
 func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun func(*corev1.Pod) error) bool {
 	admitted, next := pod.DeepCopy(), pod.DeepCopy()
 	var given []corev1.ResourceName
@@ -53,7 +53,8 @@ func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun
 
 func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) }
 
-// ownContainers returns Gangway's init containers, or the container of a download Job.
+// ownContainers returns the containers that Gangway has added to the Pod: its init containers, or the download
+// container in a Job's Pod.
 func ownContainers(pod *corev1.Pod) (own []*corev1.Container) {
 	_, isJobPod := pod.Labels[weightsjob.Label]
 	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
@@ -81,11 +82,12 @@ func isDevice(name corev1.ResourceName) bool {
 	return name != corev1.ResourceCPU && name != corev1.ResourceMemory && name != storage
 }
 
-// refusedZero matches the error with which a LimitRange rejects a limit of 0 because of a minimum or a ratio. It captures the resource
-// and the minimum.
+// rejectedZero matches the error with which a LimitRange rejects a limit of 0 because of a minimum or a ratio. It
+// captures the resource and the minimum.
 var refusedZero = regexp.MustCompile(`minimum (\S+) usage per \w+ is (\d+[a-zA-Z]*)|([\w./-]+) max limit to request ratio`)
 
-// raiseToMinimum raises the limits that a refusal names, and reports whether there were any.
+// raiseToMinimum raises the containers' device limits to the LimitRange minimums in a rejection message, or to 1 for a
+// ratio. It reports whether it raised any limit.
 func raiseToMinimum(zeros map[corev1.ResourceName][]*corev1.Container, refusal string) (hasChanged bool) {
 	for _, match := range refusedZero.FindAllStringSubmatch(refusal, -1) {
 		name := corev1.ResourceName(match[1] + match[3])

@@ -1,5 +1,6 @@
-// Package initcontainer has the init container that downloads the weights of a Pod without a claim: what it is, and what its
-// status says. It runs the script of the Job, for a commit that the Job has resolved.
+// Package initcontainer builds the init container that downloads a model's weights when the Pod has no
+// PersistentVolumeClaim for them, and interprets that container's status. The container runs the same script as the
+// download Job, for a commit that the Job has already resolved.
 package initcontainer
 
 import (
@@ -14,26 +15,27 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// The template of a Deployment has this container, so nothing but its command may change with an upgrade of Gangway. A
-// golden file pins it.
+// The download container is part of a Deployment's Pod template, so a Gangway upgrade must not change anything in the
+// container except its command. A golden file enforces this.
 
-// Names of the init containers that Gangway adds to a Pod with weights.
+// These are the names of the init containers that Gangway adds to a Pod that uses weights.
 const (
-	// Container downloads the weights.
+	// Container is the name of the init container that downloads the weights.
 	Container         = "gangway-weights"
 	CachesContainer   = "gangway-caches"
 	AdaptersContainer = "gangway-adapters"
 	LinksContainer    = "gangway-links"
 )
 
-// AddWeights gives a Pod the weights, wherever they are. engineImage is the image of the download for a Pod that runs no
-// engine itself, such as a router that needs the tokenizer.
+// AddWeights mounts the weights in a Pod, and adds an init container to download them unless they are on a
+// PersistentVolumeClaim. engineImage is the image in which the download runs if the Pod has no engine of its own, such
+// as a router that needs the tokenizer.
 func AddWeights(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 	if files.Spec.ClaimName == "" {
 		c := NewDownload(Container, pod, files.Spec.SecretName)
 		c.Command = download.Command(weightsmount.ClaimPath, files.Request())
 		useImageOfDownload(&c, pod, files, engineImage)
-		// The download comes first, because the other init containers get MODEL_PATH too.
+		// The download runs first, because the other init containers also get MODEL_PATH and may read the files.
 		pod.InitContainers = slices.Concat([]corev1.Container{c}, pod.InitContainers)
 	}
 	if len(files.Spec.Additional) > 0 {
@@ -42,7 +44,8 @@ func AddWeights(pod *corev1.PodSpec, files weightsmount.Files, engineImage strin
 	weightsmount.Mount(pod, files)
 }
 
-// useImageOfDownload replaces the image that an init container has from the Pod's server with an image that has Python.
+// useImageOfDownload makes sure that an init container, which has inherited the server's image, runs in an image with
+// Python. It prefers weights.image, and then engineImage if the Pod does not run an engine.
 func useImageOfDownload(c *corev1.Container, pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 	if engine.Read(pod).Engine != nil {
 		engineImage = c.Image
@@ -52,13 +55,14 @@ func useImageOfDownload(c *corev1.Container, pod *corev1.PodSpec, files weightsm
 	}
 }
 
-// ContainerBefore returns an init container without a command, which has the image and the user of a server.
+// ContainerBefore returns an init container, without a command, that has the image, security context, CPU and memory of
+// the given server container.
 func ContainerBefore(server *corev1.Container, name string) corev1.Container {
 	own := server.DeepCopy()
 	return corev1.Container{
 		Name: name, Image: own.Image, ImagePullPolicy: own.ImagePullPolicy,
-		// The engine's CPU and memory cost nothing here, since the engine does not run yet. They keep the Pod's class of service, and
-		// pass the same quotas and LimitRanges.
+		// Copying the engine's CPU and memory costs nothing, because the engine is not running yet. It preserves the
+		// Pod's QoS class, and satisfies the same quotas and LimitRanges.
 		Resources:                corev1.ResourceRequirements{Requests: cpuAndMemory(own.Resources.Requests), Limits: cpuAndMemory(own.Resources.Limits)},
 		SecurityContext:          own.SecurityContext,
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
@@ -91,8 +95,9 @@ func Of(pod *corev1.PodSpec) *corev1.Container {
 	return &pod.InitContainers[i]
 }
 
-// WithoutScript returns a Pod without the command of its download, for comparisons that must survive an upgrade of Gangway.
-// Nothing is lost, because MODEL_PATH and LinksContainer also say which files the command fetches.
+// WithoutScript returns the Pod spec without the download container's command, for comparisons that a Gangway upgrade
+// must not affect. No information is lost, because MODEL_PATH and LinksContainer also identify the files that the
+// command downloads.
 func WithoutScript(pod corev1.PodSpec) corev1.PodSpec {
 	if Of(&pod) != nil {
 		pod.InitContainers = slices.Clone(pod.InitContainers)

@@ -10,8 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// EnginePod returns the template from which a download takes its image and its nodes. The first role is often a router,
-// whose image has no client for the hub, and which runs on other nodes than the engines.
+// EnginePod returns the Pod template that most likely runs the engine. A download takes its image and node placement
+// from that template. The first role would be a poor choice, because it is often a router, which has no Hugging Face
+// client in its image and runs on different nodes than the engines.
 func EnginePod(roles []workloadv1alpha1.Role) *corev1.PodSpec {
 	var pods []*corev1.PodSpec
 	for i := range roles {
@@ -20,8 +21,8 @@ func EnginePod(roles []workloadv1alpha1.Role) *corev1.PodSpec {
 	return engine.LikeliestPod(pods)
 }
 
-// RolesWithoutFiles returns the names of the roles that would download the weights in vain, such as a router beside the
-// engines. If no role shows that it loads the weights, any role might load them, so the result is empty.
+// RolesWithoutFiles returns the names of the roles that do not need to download the weights, such as a router in front
+// of the engines. If no role visibly loads the weights, then any role might load them, so the result is empty.
 func RolesWithoutFiles(roles []workloadv1alpha1.Role, spec *workloadv1alpha1.WeightsSpec) (names []string) {
 	for i := range roles {
 		if !slices.ContainsFunc(podsOf(&roles[i]), engine.MayLoadWeights) {
@@ -39,7 +40,8 @@ func RolesWithoutFiles(roles []workloadv1alpha1.Role, spec *workloadv1alpha1.Wei
 	return names
 }
 
-// namesAdditional reports whether a role's flags name a repository of weights.additional, as a router does for its tokenizer.
+// namesAdditional reports whether a role's flags refer to a repository in weights.additional, as a router's flags do
+// for its tokenizer.
 func namesAdditional(role *workloadv1alpha1.Role, spec *workloadv1alpha1.WeightsSpec) bool {
 	if len(spec.Additional) == 0 {
 		return false

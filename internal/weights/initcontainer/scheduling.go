@@ -9,10 +9,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// RequestDiskSpace makes a Pod that has the init container request room for files of that size on the disk of its node.
+// RequestDiskSpace makes a Pod request ephemeral storage for weights of the given size. It does nothing if the Pod has
+// no download init container.
 //
-// Kubernetes takes the larger of an init container's resources and the sum of the containers' for the Pod. So the init
-// container asks for that sum too. The kubelet evicts a Pod whose emptyDirs exceed its limit, so the limit grows as well.
+// Kubernetes computes a Pod's resources as the larger of an init container's resources and the sum over the regular
+// containers. The init container therefore requests that sum in addition to the weights. The kubelet evicts a Pod whose
+// emptyDirs exceed its limit, so the limit is raised as well.
 func RequestDiskSpace(pod *corev1.PodSpec, bytes int64) {
 	fetch := Of(pod)
 	if fetch == nil || bytes <= 0 {
@@ -31,13 +33,14 @@ func RequestDiskSpace(pod *corev1.PodSpec, bytes int64) {
 
 type storageBytes struct{ request, limit int64 }
 
-// storageOfOthers returns the ephemeral storage of the user's own containers.
+// storageOfOthers returns the total ephemeral storage request and limit of the Pod's containers, excluding the init
+// containers that Gangway has added.
 func storageOfOthers(pod *corev1.PodSpec) (sum storageBytes) {
 	for _, c := range slices.Concat(slices.DeleteFunc(slices.Clone(pod.InitContainers), IsAdded), pod.Containers) {
 		limit := c.Resources.Limits[storage]
 		request, isSet := c.Resources.Requests[storage]
 		if !isSet {
-			request = limit // The default of the API server.
+			request = limit // The API server defaults the request to the limit.
 		}
 		sum.request += request.Value()
 		sum.limit += limit.Value()
@@ -45,7 +48,8 @@ func storageOfOthers(pod *corev1.PodSpec) (sum storageBytes) {
 	return sum
 }
 
-// PreferNodes makes a Pod prefer some nodes. Each node needs a term of its own, because a selector of fields takes one value.
+// PreferNodes adds a preferred node affinity for the named nodes to a Pod. Each node needs its own term, because a
+// field selector accepts only one value.
 func PreferNodes(pod *corev1.PodSpec, nodes []string) {
 	if len(nodes) == 0 {
 		return
@@ -62,8 +66,8 @@ func PreferNodes(pod *corev1.PodSpec, nodes []string) {
 	}
 }
 
-// weightBelow returns the highest weight with which the user's own preferences still come first. A low weight would do for the
-// default scheduler, but Volcano adds the weight to its other scores without scaling.
+// weightBelow returns a high node affinity weight that still lets the user's own preferences take precedence. A low
+// weight would be enough for the default scheduler, but Volcano adds the weight to its other scores without scaling it.
 func weightBelow(own []corev1.PreferredSchedulingTerm) int32 {
 	weight := int32(100)
 	for _, term := range own {
@@ -72,7 +76,7 @@ func weightBelow(own []corev1.PreferredSchedulingTerm) int32 {
 	return weight
 }
 
-// RemovePreference takes back PreferNodes, for a Pod that becomes a template.
+// RemovePreference removes the node affinity that PreferNodes added, so that the Pod can be used as a template.
 func RemovePreference(pod *corev1.PodSpec) {
 	if Of(pod) == nil || pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
 		return

@@ -6,17 +6,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// Scripts says how the init containers that Gangway adds beside the weights run their scripts. They ask no more of an image than
-// the download does: python3, and no shell.
+// Scripts configures how Gangway's other init containers, apart from the download, run their scripts. Like the
+// download, they need only python3 in their image, and no shell.
 type Scripts struct {
-	// DownloadImage is weights.image.
+	// DownloadImage is the value of the model's weights.image field.
 	DownloadImage string
-	// UseShell is true for the Pods of Gangway 0.5.0, which stay as they were.
+	// UseShell selects the shell scripts that Gangway 0.5.0 used, so that Pods from that release stay unchanged.
 	UseShell bool
 }
 
-// ImageFor returns the image that runs a script before a server. A user who sets weights.image may have an engine without
-// python3, so the script runs in weights.image unless the server has an official image of an engine.
+// ImageFor returns the image for an init container that runs a script before the server starts. A user who sets
+// weights.image may have an engine image without python3, so the script runs in weights.image unless the server uses an
+// official engine image or UseShell is set.
 func (s Scripts) ImageFor(server *corev1.Container) string {
 	if s.UseShell || s.DownloadImage == "" || engine.IsOfficialImage(server.Image) {
 		return server.Image

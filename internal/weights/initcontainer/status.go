@@ -9,11 +9,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// retryProvesItself is how long a further attempt must run until it counts as a download that is under way. An attempt that
-// finds the disk still full ends within seconds, and must not hold off a deadline again and again.
+// minRetryDuration is how long a restarted download must run before it counts as being in progress. An attempt that
+// finds the disk still full exits within seconds, and must not keep extending the Pod's deadline.
 const retryProvesItself = time.Minute
 
-// Status returns the status of the download's init container, or nil.
+// Status returns the status of the init container that downloads the Pod's weights, or nil.
 func Status(pod *corev1.Pod) *corev1.ContainerStatus {
 	for i := range pod.Status.InitContainerStatuses {
 		if c := &pod.Status.InitContainerStatuses[i]; c.Name == Container {
@@ -23,13 +23,15 @@ func Status(pod *corev1.Pod) *corev1.ContainerStatus {
 	return nil
 }
 
-// IsRunning reports whether a Pod downloads its weights, or tries again to.
+// IsRunning reports whether a Pod is downloading its weights, in a first attempt or a retry. It returns false for a Pod
+// that is being deleted.
 func IsRunning(pod *corev1.Pod) bool {
 	c := Status(pod)
 	return c != nil && c.State.Running != nil && pod.DeletionTimestamp == nil
 }
 
-// NeedsUser reports whether the download of a Pod has failed in a way that no further attempt mends.
+// NeedsUser reports whether a Pod's download has failed with an error that the user must fix, so that retrying will not
+// help.
 func NeedsUser(pod *corev1.Pod) bool {
 	c := Status(pod)
 	if c == nil || pod.DeletionTimestamp != nil {
@@ -39,8 +41,8 @@ func NeedsUser(pod *corev1.Pod) bool {
 	return exit != nil && exit.ExitCode == download.ExitNeedsUser
 }
 
-// FirstRunning returns the Pod whose progress is shown for all Pods, or nil. Only one Pod is shown, because the progress is in
-// its log, and reading a log costs a request to a kubelet.
+// FirstRunning returns the downloading Pod with the lowest name, or nil. That Pod's progress is shown on behalf of all
+// Pods, because progress is only available in the log, and reading a log costs a request to a kubelet.
 func FirstRunning(pods []*corev1.Pod) (first *corev1.Pod) {
 	for _, pod := range pods {
 		if IsRunning(pod) && (first == nil || pod.Name < first.Name) {
@@ -50,14 +52,16 @@ func FirstRunning(pods []*corev1.Pod) (first *corev1.Pod) {
 	return first
 }
 
-// HasFiles reports whether the init container of a Pod has succeeded.
+// HasFiles reports whether the init container that downloads the Pod's weights has succeeded.
 func HasFiles(pod *corev1.Pod) bool {
 	c := Status(pod)
 	return c != nil && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
 }
 
-// AfterDownload moves the start of a Pod's deadline to the end of its download. A download can take longer than any deadline for
-// loading, and a new Pod would download again. The download itself needs no deadline, since the script ends when nothing arrives.
+// AfterDownload returns the time from which a Pod's deadline counts: the later of start and the end of the weights
+// download, which is now while the download runs. A download can take longer than any deadline for loading a model, and
+// a new Pod would have to download again. The download itself needs no deadline, because the script exits when it stops
+// receiving data.
 func AfterDownload(pod *corev1.Pod, start, now time.Time) time.Time {
 	var end time.Time
 	switch c := Status(pod); {

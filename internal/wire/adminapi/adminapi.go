@@ -1,35 +1,39 @@
-// Package adminapi has the messages of the admin API of the Gateway's control plane, for it and for kubectl gangway.
+// Package adminapi defines the request and response types of the Gateway control plane's admin API. The control plane
+// serves the API, and kubectl gangway calls it.
 package adminapi
 
 import "time"
 
 const (
-	// Audience is that of ServiceAccount tokens that are valid only for the admin API.
+	// Audience is the audience of ServiceAccount tokens that are valid only for the admin API.
 	Audience = "gangway-gateway"
-	// TokenHeader replaces Authorization, which the API server removes from the requests that it forwards.
+	// TokenHeader carries the caller's token in place of the Authorization header, which the API server removes from
+	// the requests that it proxies.
 	TokenHeader = "X-Gangway-Token"
-	// ExplainHeader has a header of the request to explain. Unlike a query parameter, it is not in audit logs.
+	// ExplainHeader carries one header of the request that the caller wants explained. Unlike a query parameter, a
+	// header does not appear in audit logs.
 	ExplainHeader = "X-Gangway-Explain-Header"
 )
 
-// Error is the body of all responses but those with status 200.
+// Error is the body of every response with a status other than 200.
 type Error struct {
 	Error string `json:"error"`
 }
 
-// Page is a part of a list.
+// Page is one page of a paginated list.
 type Page[T any] struct {
 	Items []T `json:"items"`
 	// Total is the number of items on all pages.
 	Total int `json:"total"`
-	// Continue is the parameter for the next page, which any replica can serve. Empty: this is the last one.
+	// Continue is the parameter value that requests the next page from any control plane replica. It is empty on the
+	// last page.
 	Continue string `json:"continue,omitempty"`
 }
 
-// Gateway is the summary of a Gateway. Here and elsewhere, names have the form NAMESPACE/NAME.
+// Gateway summarizes the state of a Gateway. Throughout this API, object names have the form NAMESPACE/NAME.
 type Gateway struct {
 	Name string `json:"name"`
-	// Version is that of the configuration for its data planes.
+	// Version is the version of the configuration for the Gateway's proxy Pods.
 	Version    string   `json:"version"`
 	Programmed bool     `json:"programmed"`
 	Addresses  []string `json:"addresses,omitempty"`
@@ -38,11 +42,11 @@ type Gateway struct {
 	Policies   Count    `json:"policies"`
 	Backends   Count    `json:"backends"`
 	Nodes      Count    `json:"nodes"`
-	// Problems has the first ones of each count.
+	// Problems lists the Gateway's own problems, and the problems of the first few items in each of the counts above.
 	Problems []string `json:"problems,omitempty"`
 }
 
-// Count says how many things have no problem.
+// Count is the number of items of one kind, such as routes, and how many of them have no problem.
 type Count struct {
 	OK    int `json:"ok"`
 	Total int `json:"total"`
@@ -61,76 +65,83 @@ type Listener struct {
 	Problems    []string `json:"problems,omitempty"`
 }
 
-// Route is a route on one Gateway.
+// Route describes a route that is attached to one Gateway.
 type Route struct {
 	Gateway   string   `json:"gateway"`
 	Kind      string   `json:"kind"`
 	Name      string   `json:"name"`
 	Hostnames []string `json:"hostnames,omitempty"`
 	Accepted  bool     `json:"accepted"`
-	// Backends are its backendRefs: KIND/NAMESPACE/NAME, with /PORT if they name one.
+	// Backends lists the route's backendRefs as KIND/NAMESPACE/NAME, followed by /PORT if they specify a port.
 	Backends []string `json:"backends,omitempty"`
 	Problems []string `json:"problems,omitempty"`
 }
 
-// Policy is a policy on one Gateway.
+// Policy describes a policy that applies to one Gateway.
 type Policy struct {
 	Gateway string `json:"gateway"`
 	Kind    string `json:"kind"`
 	Name    string `json:"name"`
-	// Targets have the form KIND/NAMESPACE/NAME, with /SECTION if they name one.
+	// Targets lists the policy's targets as KIND/NAMESPACE/NAME, followed by /SECTION if they specify a section.
 	Targets  []string `json:"targets"`
 	Problems []string `json:"problems,omitempty"`
 }
 
-// Backend is a group of servers that gets requests of a Gateway.
+// Backend is a group of servers to which a Gateway sends requests.
 type Backend struct {
 	Gateway string `json:"gateway"`
-	// Name is the cluster in the access log.
+	// Name is the name of the backend cluster, as it appears in the access log.
 	Name     string   `json:"name"`
 	Protocol string   `json:"protocol"`
 	TLS      bool     `json:"tls,omitempty"`
 	Servers  []string `json:"servers,omitempty"`
-	// Draining servers get new requests only if there is no other.
+	// Draining lists the servers that are being drained. They get new requests only if there is no other server.
 	Draining []string `json:"draining,omitempty"`
-	// PrefillDecode is set for a model with these roles. Then the Servers are those of decode.
+	// PrefillDecode is set for a model with separate prefill and decode roles. Servers then lists only the decode
+	// servers.
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
-	// Ranks has the data-parallel ranks behind the servers that have some.
+	// Ranks maps each server that has data-parallel ranks to the numbers of those ranks.
 	Ranks map[string][]int `json:"ranks,omitempty"`
-	// RequestsPerServer is that of its queue, or 0.
+	// RequestsPerServer is the number of slots per server in the backend's request queue, or 0 if none is set.
 	RequestsPerServer int `json:"requestsPerServer,omitempty"`
-	// SlotsFollowEngines says that the queue has no fixed number, so that RequestsPerServer is only an estimate.
+	// SlotsFollowEngines is true if the queue takes the number of slots from the engines instead of a fixed setting.
+	// RequestsPerServer is then only an estimate.
 	SlotsFollowEngines bool `json:"slotsFollowEngines,omitempty"`
-	// ScalesToZero says that its model scales to zero.
+	// ScalesToZero is true if the backend's model scales to zero when it is idle.
 	ScalesToZero bool `json:"wakesOnRequest,omitempty"`
-	// Load is sorted by server. Only the parameter "load" asks for it.
+	// Load lists the load of each server, sorted by server. It is set only if the request has the query parameter
+	// "load".
 	Load     []ServerLoad `json:"load,omitempty"`
 	Problems []string     `json:"problems,omitempty"`
 }
 
-// LoadPath is where the admin port of a data plane has a list of ServerLoad, for the query parameter "backend".
+// LoadPath is the path on a proxy Pod's admin port that returns a list of ServerLoad for the backend in the query
+// parameter "backend".
 const LoadPath = BacklogsPath + "/load"
 
-// ServerLoad is the open work of a server, with all ranks behind its port.
+// ServerLoad is the in-flight work of a server, summed over all data-parallel ranks behind its port.
 type ServerLoad struct {
 	Server    string `json:"server"`
 	Sequences int    `json:"sequences"`
-	// Avoided says that a data plane gives it, or one of its ranks, requests only if no better server is left.
+	// Avoided is true if a proxy Pod sends requests to the server, or to one of its ranks, only when no better server
+	// is left.
 	Avoided bool `json:"avoided,omitempty"`
-	// EjectedFor is the reason for which one data plane has ejected it, as in that data plane's log. A sum has none.
+	// EjectedFor is the reason why a proxy Pod has ejected the server, as written in that Pod's log. It is empty in a
+	// sum over proxy Pods.
 	EjectedFor string `json:"ejectedFor,omitempty"`
 }
 
-// PrefillDecode describes gatewayRef.prefillDecode.
+// PrefillDecode describes the prefill and decode setup of a backend whose model has gatewayRef.prefillDecode.
 type PrefillDecode struct {
 	Protocol       string `json:"protocol"`
 	MinPromptBytes int    `json:"minPromptBytes,omitempty"`
-	// Prefill are the servers of that role, and Groups is the number of ServingGroups that have both roles.
+	// Prefill lists the prefill servers. Groups is the number of ServingGroups that have both a prefill and a decode
+	// server.
 	Prefill []string `json:"prefill,omitempty"`
 	Groups  int      `json:"groups"`
 }
 
-// The states of a Node.
+// These are the values of Node.State.
 const (
 	Synced       = "Synced"
 	Behind       = "Behind"
@@ -138,31 +149,32 @@ const (
 	Disconnected = "Disconnected"
 )
 
-// Node is a data plane.
+// Node describes one proxy Pod, which xDS calls a node.
 type Node struct {
 	Gateway string `json:"gateway"`
 	Pod     string `json:"pod"`
 	Address string `json:"address,omitempty"`
 	State   string `json:"state"`
-	// Version is that of the configuration in force.
+	// Version is the version of the configuration that the proxy Pod is using.
 	Version string `json:"version,omitempty"`
-	// Replica is the one of the control plane to which it is connected.
+	// Replica is the control plane replica to which the proxy Pod is connected.
 	Replica  string    `json:"replica,omitempty"`
 	Changed  time.Time `json:"changed,omitzero"`
 	Problems []string  `json:"problems,omitempty"`
 }
 
-// Sync says whether the data planes of a Gateway have its configuration.
+// Sync describes whether a Gateway's proxy Pods have applied its current configuration.
 type Sync struct {
 	Gateway string `json:"gateway"`
 	Version string `json:"version"`
-	// Synced: there are data planes, and all have that state.
+	// Synced is true if the Gateway has at least one proxy Pod, and all of its proxy Pods are in the state Synced.
 	Synced bool `json:"synced"`
-	// Nodes has their number by state.
+	// Nodes is the number of proxy Pods in each state.
 	Nodes map[string]int `json:"nodes"`
 }
 
-// Resource is a part of the configuration of a Gateway's data planes. The form of its content can change in any release.
+// Resource is one part of the configuration for a Gateway's proxy Pods. The format of Content can change in any
+// release.
 type Resource struct {
 	Gateway string `json:"gateway"`
 	Version string `json:"version"`
@@ -171,47 +183,53 @@ type Resource struct {
 	Content any    `json:"content"`
 }
 
-// Explanation says what a Gateway would do with a request.
+// Explanation describes how a Gateway would handle a given request.
 type Explanation struct {
 	Gateway  string    `json:"gateway"`
 	Listener *Listener `json:"listener,omitempty"`
-	// Host is the host name, possibly a wildcard, whose routes apply.
+	// Host is the hostname, possibly a wildcard, whose routes apply to the request.
 	Host     string   `json:"host,omitempty"`
 	Route    *Match   `json:"route,omitempty"`
 	Policies []Policy `json:"policies,omitempty"`
 	Filters  []string `json:"filters,omitempty"`
-	// Operation says what the request asks of a model. It is empty for other backends.
+	// Operation is the inference operation that the request asks a model to perform. It is empty if the backend is not
+	// a model.
 	Operation string            `json:"operation,omitempty"`
 	Backends  []WeightedBackend `json:"backends,omitempty"`
-	// AliasMembers are the models that share the alias of the request. The other fields follow the first, which gets the most.
+	// AliasMembers lists the models that share the alias that the request names. The other fields describe the first of
+	// these models, which gets the most traffic.
 	AliasMembers []Candidate `json:"sharers,omitempty"`
 	Fallback     *Fallback   `json:"fallback,omitempty"`
-	// Status is that of the data plane's own response. 0: there is none.
+	// Status is the HTTP status with which the proxy itself would respond, or 0 if it would not generate a response.
 	Status int    `json:"status,omitempty"`
 	Result string `json:"result"`
-	// Others are the first listeners and routes that do not get the request, and Omitted is the number of the rest.
+	// Others lists the first few listeners and routes that do not get the request. Omitted is the number of further
+	// ones that are not listed.
 	Others  []Other `json:"others,omitempty"`
 	Omitted int     `json:"omitted,omitempty"`
 }
 
-// Candidate is an HTTPRoute that can answer for a name.
+// Candidate is an HTTPRoute that can serve requests for a model name.
 type Candidate struct {
 	Route string `json:"route"`
-	// Model is set if the name is an alias, and Weight if the route shares it.
+	// Model is the model name that an alias resolves to, and is empty if the name is not an alias. Weight is the
+	// route's traffic weight, and is set only if the route shares the alias.
 	Model  string `json:"model,omitempty"`
 	Weight *int32 `json:"weight,omitempty"`
-	// Percent is its part of the name's conversations at this moment, for a client that all routes admit.
+	// Percent is the percentage of the conversations for this name that the route currently gets, assuming that all
+	// routes admit the client.
 	Percent float64 `json:"percent"`
 	Note    string  `json:"note,omitempty"`
 }
 
-// Fallback is the gatewayRef.fallback of a model, with the routes that would take the request. There can be none.
+// Fallback describes a model's gatewayRef.fallback. Routes lists the routes that would serve the request under the
+// fallback name, and can be empty.
 type Fallback struct {
 	Name   string      `json:"name"`
 	Routes []Candidate `json:"routes,omitempty"`
 }
 
-// Match is a match of a rule of a route.
+// Match identifies one match within a rule of a route, and lists its conditions.
 type Match struct {
 	Kind       string   `json:"kind"`
 	Name       string   `json:"name"`
@@ -220,90 +238,101 @@ type Match struct {
 	Conditions []string `json:"conditions"`
 }
 
-// WeightedBackend is a Backend with its weight, and with only the servers that can get the request.
+// WeightedBackend is a Backend with its traffic weight in a route. It lists only the servers that can get the request
+// that is being explained.
 type WeightedBackend struct {
 	Backend
 	Weight uint32 `json:"weight"`
-	// Note says how it differs from an ordinary backend.
+	// Note explains how the backend differs from an ordinary backend.
 	Note string `json:"note,omitempty"`
-	// Avoided are the other servers. They are of a revision that does not know the model of the request.
+	// Avoided lists the servers that cannot get the request, because their revision does not serve the requested model
+	// name.
 	Avoided []string `json:"avoided,omitempty"`
-	// Substitutes has the servers that get the alias of the request as a name of their own revision, by that name.
+	// Substitutes lists the servers for which the request's alias is rewritten to a model name of their own revision.
+	// It is keyed by that name.
 	Substitutes map[string][]string `json:"substitutes,omitempty"`
-	// Choice says which of several servers gets the request, and Balancer is the type of load balancing that decides it.
+	// Choice describes how one of several servers is chosen for the request. Balancer is the type of load balancing
+	// that makes the choice.
 	Choice   string `json:"choice,omitempty"`
 	Balancer string `json:"balancer,omitempty"`
-	// DataPlanes have the load by which prefix-aware picking chooses at this moment.
+	// DataPlanes lists, for each proxy Pod, the current server load on which prefix-aware load balancing bases its
+	// choice.
 	DataPlanes []Backlogs `json:"dataPlanes,omitempty"`
-	// Ejections are sorted by server.
+	// Ejections lists the servers that proxy Pods have ejected from load balancing, sorted by server.
 	Ejections []Ejection `json:"ejections,omitempty"`
 }
 
-// Ejection says that some data planes have ejected a server, or one of its ranks, for a reason.
+// Ejection records that the listed proxy Pods have ejected a server, or one of its data-parallel ranks, for the given
+// reason.
 type Ejection struct {
 	Server string   `json:"server"`
 	Reason string   `json:"reason"`
 	Pods   []string `json:"pods"`
 }
 
-// Backlogs is what one data plane has sent to the servers of a backend, or why that is not known.
+// Backlogs lists the work that one proxy Pod has sent to each server of a backend. If that is unknown, Problem says
+// why.
 type Backlogs struct {
 	Pod     string    `json:"pod,omitempty"`
 	Servers []Backlog `json:"servers,omitempty"`
 	Problem string    `json:"problem,omitempty"`
 }
 
-// BacklogsPath is where the admin port of a data plane has a list of Backlog, for the query parameters "backend", "model"
-// and "alias".
+// BacklogsPath is the path on a proxy Pod's admin port that returns a list of Backlog. It takes the query parameters
+// "backend", "model" and "alias".
 const BacklogsPath = "/backlogs"
 
-// Backlog is the open work of a server.
+// Backlog is the in-flight work that one proxy Pod has sent to a server.
 type Backlog struct {
 	Server string `json:"server"`
-	// Rank is the number of a data-parallel rank within its role replica. It is nil for a server that is no single rank.
+	// Rank is the number of the data-parallel rank within its role replica. It is nil if the server is not an
+	// individual rank.
 	Rank      *int `json:"rank,omitempty"`
 	Sequences int  `json:"sequences"`
-	// PromptBytes is the size of the uncached prompts that the server has to compute before a new one.
+	// PromptBytes is the size of the uncached prompts that the server must process before it can start on a new prompt.
 	PromptBytes int `json:"promptBytes"`
-	// LeastBusy says that it would get a request that gains from no cache.
+	// LeastBusy is true if the load balancer would choose this server for a request that does not benefit from any
+	// server's prefix cache.
 	LeastBusy bool `json:"leastBusy,omitempty"`
-	// PassedOver says that it has just failed, or has no free slot.
+	// PassedOver is true if the load balancer skips the server because it has just failed or has no free slot.
 	PassedOver bool `json:"passedOver,omitempty"`
 }
 
-// Other is a listener or route that does not get a request.
+// Other is a listener or route that does not get the request that is being explained, with the reason.
 type Other struct {
 	Name   string `json:"name"`
 	Reason string `json:"reason"`
 }
 
-// Traffic is what the data planes of a Gateway measured in a short time.
+// Traffic is the traffic that a Gateway's proxy Pods have measured over a short interval.
 type Traffic struct {
 	Gateway string  `json:"gateway"`
 	Models  []Model `json:"models"`
-	// Aliases are sorted by name. The traffic of their models is in Models, unless a model has had no request.
+	// Aliases lists the aliases that several models share, sorted by name. The traffic of those models is in Models,
+	// except for models that have had no requests.
 	Aliases []SharedAlias `json:"aliases,omitempty"`
-	// Clients are those of TokenPolicies that have used tokens, sorted by name, policy and model.
+	// Clients lists the TokenPolicy clients that have used tokens, sorted by name, policy and model.
 	Clients []Client `json:"clients,omitempty"`
-	// Checks has each failing healthCheck.generate and each model that is down, as any data plane sees them.
+	// Checks lists each failing healthCheck.generate check and each model that is down, as seen by any proxy Pod.
 	Checks []Check `json:"checks,omitempty"`
 	Drains []Drain `json:"drains,omitempty"`
-	// Ranks are sorted by model, Pod and number.
+	// Ranks lists the load of data-parallel ranks, sorted by model, Pod and rank number.
 	Ranks []Rank `json:"ranks,omitempty"`
-	// Problems name the data planes whose numbers are missing.
+	// Problems identifies the proxy Pods whose measurements are missing.
 	Problems []string `json:"problems,omitempty"`
 }
 
-// SharedAlias is a name on a host that several models of a namespace answer, by their gatewayRef.weight.
+// SharedAlias is a model name on one host that several models in a namespace serve. Traffic is split between them by
+// their gatewayRef.weight.
 type SharedAlias struct {
 	Name      string `json:"name"`
 	Namespace string `json:"namespace"`
 	Host      string `json:"host"`
-	// Models are sorted by name.
+	// Models lists the models that share the alias, sorted by name.
 	Models []AliasModel `json:"models"`
 }
 
-// ModelNames returns NAMESPACE/NAME of each model.
+// ModelNames returns the NAMESPACE/NAME of each model that shares the alias.
 func (a SharedAlias) ModelNames() (names []string) {
 	for _, m := range a.Models {
 		names = append(names, m.Name)
@@ -311,18 +340,19 @@ func (a SharedAlias) ModelNames() (names []string) {
 	return names
 }
 
-// AliasModel is a model of a SharedAlias.
+// AliasModel is one of the models that serve a SharedAlias.
 type AliasModel struct {
 	Name   string `json:"name"`
 	Weight int32  `json:"weight"`
-	// Servers counts the ready servers, without those for prefill.
+	// Servers is the number of the model's ready servers, excluding prefill servers.
 	Servers      int  `json:"servers"`
 	ScalesToZero bool `json:"wakesOnRequest,omitempty"`
 }
 
-// Client is the traffic of a client with one model.
+// Client is the token throughput of one client on one model.
 type Client struct {
-	// Name is empty under a policy that asks for no key or token. Policy is the TokenPolicy that has found the client.
+	// Name is the client's name. It is empty if the policy does not require an API key or a token. Policy is the
+	// TokenPolicy that identified the client.
 	Name                  string  `json:"name"`
 	Policy                string  `json:"policy"`
 	Model                 string  `json:"model"`
@@ -331,32 +361,34 @@ type Client struct {
 	OutputTokensPerSecond float64 `json:"outputTokensPerSecond"`
 }
 
-// RanksPath is where the admin port of a data plane has a list of Rank.
+// RanksPath is the path on a proxy Pod's admin port that returns a list of Rank.
 const RanksPath = BacklogsPath + "/ranks"
 
-// Rank is the open work of a data-parallel rank.
+// Rank is the in-flight work of one data-parallel rank.
 type Rank struct {
 	Model string `json:"model"`
-	// Pod is the entry Pod of its role replica, and Rank its number there.
+	// Pod is the entry Pod of the rank's role replica, and Rank is the rank's number within that replica.
 	Pod       string `json:"pod"`
 	Rank      int    `json:"rank"`
 	Server    string `json:"server"`
 	Sequences int    `json:"sequences"`
-	// Avoided says that a data plane gives it requests only if no better server is left.
+	// Avoided is true if a proxy Pod sends requests to the rank only when no better server is left.
 	Avoided bool `json:"avoided,omitempty"`
 }
 
-// Drain is a Pod that gets no more requests, and still has open ones.
+// Drain describes a Pod that is being drained: it gets no new requests, but still has requests in flight.
 type Drain struct {
 	Model string `json:"model"`
 	Pod   string `json:"pod"`
 	Open  int    `json:"open"`
 }
 
-// BackendIsDown is the Result of a Check without a Server. All servers of its backend are frozen or failing.
+// BackendIsDown is the Result of a Check that has no Server. It means that all of the backend's servers are
+// unresponsive or failing.
 const BackendIsDown = "down"
 
-// Check is the result of a server's check: refused, unavailable, silent or hung. Code is the status of its response, if any.
+// Check is a failed health check of a server. Result is "refused", "unavailable", "silent" or "hung". Code is the
+// status of the server's response, if there was one.
 type Check struct {
 	Backend string `json:"backend"`
 	Server  string `json:"server"`
@@ -364,10 +396,10 @@ type Check struct {
 	Code    string `json:"code,omitempty"`
 }
 
-// Model is the traffic of a model on all of its routes.
+// Model is the traffic of one model, summed over all of its routes.
 type Model struct {
 	Name string `json:"name"`
-	// Open includes Waiting.
+	// Open is the number of requests in progress, including the Waiting requests.
 	Open                  int     `json:"open"`
 	Waiting               int     `json:"waiting"`
 	RequestsPerSecond     float64 `json:"requestsPerSecond"`
@@ -376,29 +408,31 @@ type Model struct {
 	InputTokensPerSecond  float64 `json:"inputTokensPerSecond"`
 	CachedTokensPerSecond float64 `json:"cachedTokensPerSecond"`
 	OutputTokensPerSecond float64 `json:"outputTokensPerSecond"`
-	// RefusedPerSecond counts the statuses 4xx other than 429.
+	// RefusedPerSecond is the rate of responses with a 4xx status other than 429.
 	RefusedPerSecond float64 `json:"refusedPerSecond,omitempty"`
-	// These are nil if nothing was measured.
+	// TimeToFirstToken and TimePerOutputToken are nil if nothing was measured.
 	TimeToFirstToken   *Latency `json:"timeToFirstToken,omitempty"`
 	TimePerOutputToken *Latency `json:"timePerOutputToken,omitempty"`
-	// Autoscalers are those that set the replicas of the model or of its roles.
+	// Autoscalers lists the ModelAutoscalers that scale the model or its roles.
 	Autoscalers []Autoscaler `json:"autoscalers,omitempty"`
-	// Queue is nil unless the model has one.
+	// Queue is the state of the model's request queue, or nil if the model has no queue.
 	Queue *Queue `json:"queue,omitempty"`
-	// Roles is nil unless the model had requests with gatewayRef.prefillDecode.
+	// Roles is the traffic of the prefill and decode servers. It is nil unless the model has had requests with
+	// gatewayRef.prefillDecode.
 	Roles *Roles `json:"roles,omitempty"`
 }
 
-// ClientErrorsPerSecond counts all statuses 4xx.
+// ClientErrorsPerSecond returns the rate of responses with any 4xx status.
 func (m *Model) ClientErrorsPerSecond() float64 { return m.RefusedPerSecond + m.LimitedPerSecond }
 
-// Roles is the traffic of the prefill and decode servers of a model.
+// Roles is the traffic of a model's prefill and decode servers.
 type Roles struct {
 	PrefillOpen int `json:"prefillOpen"`
 	DecodeOpen  int `json:"decodeOpen"`
-	// PrefillTime is that of a call. It is nil if nothing was measured.
+	// PrefillTime is the duration of a call to a prefill server. It is nil if nothing was measured.
 	PrefillTime *Latency `json:"prefillTime,omitempty"`
-	// RequestsPerSecond are those that reached decode. It computes the prompts of all but the transferred ones.
+	// RequestsPerSecond is the rate of requests that reached a decode server. The decode server computes the prompt
+	// itself unless the KV cache was transferred, which TransferredPerSecond counts.
 	RequestsPerSecond    float64 `json:"requestsPerSecond"`
 	TransferredPerSecond float64 `json:"transferredPerSecond"`
 	NoHandOverPerSecond  float64 `json:"noHandOverPerSecond"`
@@ -414,14 +448,15 @@ type Autoscaler struct {
 	Reason  string `json:"reason"`
 }
 
-// Queue is the state of the queue of a model.
+// Queue is the state of a model's request queue.
 type Queue struct {
 	UsedSlots int `json:"usedSlots"`
-	// Wait is nil unless a request has left the queue. It includes those that did not have to wait.
+	// Wait is the time that requests spent in the queue, including requests that did not have to wait. It is nil if no
+	// request has left the queue.
 	Wait *Latency `json:"wait,omitempty"`
 }
 
-// Latency is in seconds. P95 is estimated from the buckets of a histogram.
+// Latency summarizes measured durations, in seconds. P95 is estimated from histogram buckets.
 type Latency struct {
 	Mean float64 `json:"mean"`
 	P95  float64 `json:"p95"`

@@ -11,13 +11,13 @@ import (
 
 const minTokenLength = 16
 
-// ReadTokens returns the tokens of a file that has one on each line. Empty lines and those that begin with # are ignored.
+// ReadTokens reads a file with one admin API token per line. It ignores empty lines and lines that begin with #.
 func ReadTokens(file string) ([]string, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	// Programs on Windows write byte order marks and UTF-16.
+	// Windows programs often write a byte order mark or use UTF-16.
 	if text, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), text); err != nil {
 		return nil, fmt.Errorf("decode %s: %w", file, err)
 	}

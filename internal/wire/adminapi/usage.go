@@ -9,22 +9,25 @@ import (
 )
 
 const (
-	// UsagePath is the path of a Gateway's usage, in the admin API and on the admin port of its data planes.
+	// UsagePath is the path that returns a Gateway's usage data, both in the admin API and on the admin port of its
+	// proxy Pods.
 	UsagePath = "/v1/usage"
-	// StoredHeader is set by a data plane whose answer comes from the store, so that the control plane can pass it on unread.
+	// StoredHeader is set by a proxy Pod whose usage response comes from Valkey, so that the control plane can forward
+	// the response without parsing it.
 	StoredHeader = "X-Gangway-Stored"
 )
 
-// Usage is what the clients of a Gateway have used.
+// Usage is the admin API's report on what a Gateway's clients have used.
 type Usage struct {
 	spending.Report
-	// Problems say what the numbers lack.
+	// Problems explains what is missing from the numbers.
 	Problems []string `json:"problems,omitempty"`
-	// Unpriced are the models that have no price now, if a policy of the Gateway has prices.
+	// Unpriced lists the models that currently have no price. It is set only if one of the Gateway's policies has
+	// prices.
 	Unpriced []string `json:"unpriced,omitempty"`
 }
 
-// The columns by which usage can be summed up.
+// These are the columns by which usage can be grouped.
 const (
 	ByDay    = "day"
 	ByClient = "client"
@@ -32,7 +35,7 @@ const (
 	ByModel  = "model"
 )
 
-// UsageValues returns the parameters of a query.
+// UsageValues encodes a usage query as URL parameters.
 func UsageValues(q spending.Query) url.Values {
 	var by []string
 	for i, isAsked := range []bool{q.ByDay, q.ByClient, q.ByUser, q.ByModel} {
@@ -43,8 +46,9 @@ func UsageValues(q spending.Query) url.Values {
 	return url.Values{"gateway": {q.Gateway}, "from": {q.From}, "to": {q.To}, "by": {strings.Join(by, ",")}}
 }
 
-// ParseUsageQuery is the reverse of UsageValues. A query by client also asks for the budgets. A query by user is also by
-// client, since two clients can have different users of one name.
+// ParseUsageQuery decodes and validates the URL parameters that UsageValues returns. Grouping by client also requests
+// the budgets. Grouping by user implies grouping by client, because two clients can have different users with the same
+// name.
 func ParseUsageQuery(values url.Values) (spending.Query, error) {
 	q := spending.Query{Gateway: values.Get("gateway"), From: values.Get("from"), To: values.Get("to")}
 	for column := range strings.SplitSeq(values.Get("by"), ",") {

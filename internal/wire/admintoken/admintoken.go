@@ -1,7 +1,8 @@
-// Package admintoken lets a data plane know that a request to its admin port, which any Pod can reach, comes from the control plane.
+// Package admintoken lets a proxy Pod verify that a request to its admin port, which any Pod can reach, comes from the
+// control plane.
 //
-// A permit is a JSON Web Token that a replica signs with the key of its serving certificate. Data planes trust that certificate
-// already, so there is no further secret to hand out or to renew.
+// The token, also called a permit, is a JSON Web Token that a control plane replica signs with the key of its serving
+// certificate. Proxy Pods already trust that certificate, so there is no additional secret to distribute or renew.
 package admintoken
 
 import (
@@ -16,13 +17,14 @@ import (
 	"github.com/go-jose/go-jose/v4/jwt"
 )
 
-// Header is the header of a request that has its permit.
+// Header is the request header that carries the admin token.
 const Header = "X-Gangway-Permit"
 
-// lifetime allows for the clocks of two nodes.
+// lifetime is how long a token is valid. It is long enough to tolerate clock skew between two nodes.
 const lifetime = 5 * time.Minute
 
-// Sign returns a permit for the data planes of one Gateway, so that they cannot use it to ask those of another.
+// Sign returns an admin token that is valid only for the proxy Pods of one Gateway, so that those Pods cannot use it to
+// query another Gateway's Pods.
 func Sign(certificate *tls.Certificate, gateway string, now time.Time) (string, error) {
 	options := new(jose.SignerOptions).WithHeader("x5c", []string{base64.StdEncoding.EncodeToString(certificate.Certificate[0])})
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.ES256, Key: certificate.PrivateKey}, options)
@@ -32,8 +34,9 @@ func Sign(certificate *tls.Certificate, gateway string, now time.Time) (string, 
 	return jwt.Signed(signer).Claims(jwt.Claims{Audience: jwt.Audience{gateway}, Expiry: jwt.NewNumericDate(now.Add(lifetime))}).Serialize()
 }
 
-// Verify returns nil if a permit is for this Gateway, and comes from a server that would pass a TLS handshake as host. The
-// certificates of data planes have the same CA, but are neither for a server nor for that host.
+// Verify returns nil if the token is valid for the given Gateway, and was signed with a certificate that would pass a
+// TLS handshake as a server for host. The certificates of proxy Pods come from the same CA, but they are neither server
+// certificates nor valid for that host.
 func Verify(permit string, roots *x509.CertPool, host, gateway string, now time.Time) error {
 	token, err := jwt.ParseSigned(permit, []jose.SignatureAlgorithm{jose.ES256})
 	if err != nil {

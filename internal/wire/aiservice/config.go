@@ -1,4 +1,5 @@
-// Package aiservice has what the control plane tells data planes about an AIService.
+// Package aiservice defines the configuration that the control plane sends to proxy Pods for an AIService, which is a
+// hosted model provider.
 package aiservice
 
 import (
@@ -9,41 +10,46 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
-// Filter is the name of the filter that calls providers. Its secret is the value of Config.Header.
+// Filter is the name of the filter that sends requests to providers. The filter's secret is the credential, which is
+// sent as the value of the header that Config.Header names.
 const Filter = "provider"
 
-// The formats for which requests are adapted.
+// These are the values of Config.Format: the provider APIs to which the proxy adapts requests.
 const (
 	OpenAI    = "openai"
 	Anthropic = "anthropic"
 	Ollama    = "ollama"
 )
 
-// Config is in the saved configuration of data planes, so its fields keep their names and meanings.
+// Config describes how to call one provider. Proxy Pods store it in their saved configuration, so its fields must keep
+// their names and meanings.
 type Config struct {
-	// URL is the one to whose path an operation such as chat/completions is added.
+	// URL is the provider's base URL. An operation such as chat/completions is appended to its path.
 	URL    string `json:"url"`
 	Model  string `json:"model"`
 	Format string `json:"format,omitempty"`
-	// Fallback makes it a reserve of the routes in which it has the weight 0.
+	// Fallback is true if the provider acts as a fallback in the routes that list it with weight 0.
 	Fallback bool `json:"fallback,omitempty"`
-	// Header is empty without a credential.
+	// Header is the name of the header that carries the credential, or empty if there is no credential.
 	Header string `json:"header,omitempty"`
-	// Authorities are in PEM. Empty: those of the system.
+	// Authorities contains the trusted CA certificates in PEM format. If it is empty, the system's CA certificates are
+	// used.
 	Authorities []byte `json:"authorities,omitempty"`
-	// Timeout is 0 without a limit.
+	// Timeout limits how long the proxy waits for the provider. Zero means no limit.
 	Timeout   time.Duration `json:"timeout,omitempty"`
 	Retries   int           `json:"retries,omitempty"`
 	Backoff   time.Duration `json:"backoff,omitempty"`
 	MaxTokens int32         `json:"maxTokens,omitempty"`
-	// PromptCache is Anthropic's ttl, or empty.
+	// PromptCache is the ttl value for Anthropic's prompt caching, or empty.
 	PromptCache string `json:"promptCache,omitempty"`
-	// Drop and Set have the paths of members, with dots between their names.
+	// Drop lists the JSON fields to remove from a request body, and Set the fields to set. Both identify a field by its
+	// dot-separated path.
 	Drop []string                   `json:"drop,omitempty"`
 	Set  map[string]json.RawMessage `json:"set,omitempty"`
 }
 
-// Serves reports whether the provider has an operation, or one to which data planes translate it.
+// Serves reports whether the provider can serve an operation, either directly or after the proxy translates the request
+// to the provider's API.
 func (c *Config) Serves(method string, o *inference.Operation) bool {
 	sameAPI := (o.Dialect == inference.Anthropic) == (c.Format == Anthropic)
 	return method == http.MethodPost && o.AtProviders && (sameAPI || o.Name == inference.Chat)

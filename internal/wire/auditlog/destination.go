@@ -15,18 +15,21 @@ import (
 )
 
 const (
-	// Filter delivers the wanted Destination to running proxy Pods, as JSON in its secret part. The endpoint and its credentials
-	// travel in one value, so a Pod never combines a new host with an old credential.
+	// Filter is the name of the filter that delivers the desired Destination to running proxy Pods, as JSON in its
+	// secret part. The endpoint and its credentials travel in one value, so a Pod never combines a new host with an old
+	// credential.
 	Filter = "audit-log"
-	// ConfirmedKey holds the last Destination that worked, in the Secret that the proxy Pods mount. A new Pod falls back to it, so
-	// a mistake in the settings does not stop the Gateway when its Pods are replaced.
+	// ConfirmedKey is the key, in the Secret that the proxy Pods mount, that stores the last Destination that worked. A
+	// new Pod falls back to that Destination, so a mistake in the settings does not stop the Gateway when its Pods are
+	// replaced.
 	ConfirmedKey = "audit-log.json"
-	// TargetParameter passes a validated Target, as JSON, to the translator. The Target is empty if the parameters are invalid, and
-	// the Pods then keep any audit log that they have. Users cannot set it, because a key of a ConfigMap cannot contain a slash.
+	// TargetParameter is the internal parameter that passes a validated Target, as JSON, to the translator. The Target
+	// is empty if the Gateway's parameters are invalid, and the Pods then keep any audit log that they have. Users
+	// cannot set this parameter, because a ConfigMap key cannot contain a slash.
 	TargetParameter = "gangway.dev/audit-target"
 )
 
-// Target is where the parameters of a Gateway send its records.
+// Target describes where a Gateway's parameters send its audit records.
 type Target struct {
 	Endpoint string
 	// Secret is the name of the Secret with the request headers. It can be empty.
@@ -34,11 +37,12 @@ type Target struct {
 	UseProxy bool
 	// Rules is the Settings.RulesID that the proxy Pods should have.
 	Rules string
-	// IsMistyped says that invalid parameters seem to ask for an audit log, perhaps with a typo in the key of the endpoint.
+	// IsMistyped is true if the parameters are invalid but appear to ask for an audit log, for example with a typo in
+	// the endpoint's key.
 	IsMistyped bool
 }
 
-// TargetOf reads validated parameters.
+// TargetOf returns the Target that a Gateway's parameters describe. The parameters must already be validated.
 func TargetOf(parameters map[string]string) Target {
 	s := Settings{OnFailure: OnFailure(parameters[OnFailureParameter])}
 	s.ExcludedModels, _ = ParseNames(parameters[ExcludeModelsParameter])
@@ -46,20 +50,21 @@ func TargetOf(parameters map[string]string) Target {
 	return Target{Endpoint: parameters[EndpointParameter], Secret: parameters[SecretParameter], UseProxy: parameters[ProxyParameter] != "", Rules: s.RulesID()}
 }
 
-// DecodeTarget reads the value of TargetParameter, which can be empty.
+// DecodeTarget parses the value of TargetParameter. It returns the zero Target for an empty value.
 func DecodeTarget(text string) (t Target) {
-	_ = json.Unmarshal([]byte(text), &t) // The control plane has encoded it itself.
+	_ = json.Unmarshal([]byte(text), &t) // The control plane encoded the value itself, so it is valid.
 	return t
 }
 
-// HasParameter reports whether any key of a map or a set looks like a parameter of the audit log.
+// HasParameter reports whether any key in the map looks like an audit log parameter.
 func HasParameter[V any](keys map[string]V) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Keys(keys)), func(key string) bool { return strings.HasPrefix(strings.ToLower(key), "audit") })
 }
 
-// Destination is a Target with the content of its Secret.
+// Destination is an audit log endpoint together with the request headers from its Secret.
 type Destination struct {
-	// ID changes whenever the Secret or one of the other fields changes. Pods report it.
+	// ID changes whenever the Secret or one of the other fields changes. Proxy Pods report it to show which Destination
+	// they use.
 	ID       string                `json:"id"`
 	Endpoint otlpsettings.Endpoint `json:"endpoint"`
 	UseProxy bool                  `json:"useProxy,omitzero"`
@@ -68,20 +73,22 @@ type Destination struct {
 	SecretProblem string `json:"secretProblem,omitzero"`
 }
 
-// WithSecret returns the Destination for the UID and the data of the Target's Secret. Both are empty if it does not exist.
+// WithSecret returns the Destination for the Target, given the UID and data of the Target's Secret. Both arguments are
+// empty if the Secret does not exist.
 func (t Target) WithSecret(uid string, data map[string][]byte) Destination {
 	d := Destination{UseProxy: t.UseProxy}
-	d.Endpoint, _ = otlpsettings.ParseEndpoint(t.Endpoint) // It was validated with the other parameters.
+	d.Endpoint, _ = otlpsettings.ParseEndpoint(t.Endpoint) // The endpoint was validated with the other parameters.
 	if t.Secret != "" {
 		d.SetHeaders(data)
 	}
-	// The ID appears in Leases. Hashing the UID as well keeps their readers from testing guesses of a password.
+	// The ID appears in Leases. Including the UID in the hash keeps anyone who can read Leases from using the ID to
+	// test password guesses.
 	hashed, _ := json.Marshal([]any{t.Secret, uid, d}) // These types cannot fail to encode.
 	d.ID = fmt.Sprintf("%.8x", sha256.Sum256(hashed))
 	return d
 }
 
-// SetHeaders converts the data of a Secret to Headers, or sets SecretProblem.
+// SetHeaders converts a Secret's data to Headers, or sets SecretProblem if the data is empty or invalid.
 func (d *Destination) SetHeaders(data map[string][]byte) {
 	d.Headers, d.SecretProblem = nil, ""
 	if len(data) == 0 {
@@ -107,7 +114,7 @@ func (d *Destination) Encode() []byte {
 	return encoded
 }
 
-// DecodeDestination returns nil unless the data is an encoded Destination.
+// DecodeDestination parses the result of Destination.Encode. It returns nil if the data is not a valid Destination.
 func DecodeDestination(data []byte) *Destination {
 	d := &Destination{}
 	if json.Unmarshal(data, d) != nil || d.Endpoint.URL == "" {

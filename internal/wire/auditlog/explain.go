@@ -1,6 +1,6 @@
 package auditlog
 
-// ExportFailed replaces a Failure that this release does not know.
+// ExportFailed is the generic Failure that replaces a value that this release does not know.
 const ExportFailed Failure = "ExportFailed"
 
 var explanations = map[Failure]string{
@@ -20,7 +20,8 @@ var explanations = map[Failure]string{
 	ExportFailed:  "the reason is unknown to this version of the control plane; upgrade the control plane",
 }
 
-// Known returns ExportFailed for a Failure of a later release, so that arbitrary text cannot become the reason of a condition.
+// Known returns f, or ExportFailed if f is unknown to this release, so that arbitrary text cannot become a condition's
+// reason.
 func (f Failure) Known() Failure {
 	if f != "" && explanations[f] == "" {
 		return ExportFailed
@@ -28,5 +29,5 @@ func (f Failure) Known() Failure {
 	return f
 }
 
-// Explain returns what is wrong and how to fix it.
+// Explain returns a description of the failure and how to fix it.
 func (f Failure) Explain() string { return explanations[f.Known()] }

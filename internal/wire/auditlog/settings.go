@@ -15,44 +15,48 @@ const (
 	EndpointParameter = "auditLogEndpoint"
 	// SecretParameter names the Secret with the request headers for the endpoint.
 	SecretParameter = "auditLogSecret" //nolint:gosec // This is the name of a parameter, not a credential.
-	// OnFailureParameter sets the OnFailure.
+	// OnFailureParameter is the Gateway parameter that selects what happens to a request that cannot be recorded.
 	OnFailureParameter = "auditLogOnFailure"
-	// ExcludeModelsParameter lists the models that are not recorded.
+	// ExcludeModelsParameter is the Gateway parameter that lists the models whose requests are not recorded.
 	ExcludeModelsParameter = "auditLogExcludeModels"
-	// ExcludeClientsParameter lists the clients that are not recorded.
+	// ExcludeClientsParameter is the Gateway parameter that lists the clients whose requests are not recorded.
 	ExcludeClientsParameter = "auditLogExcludeClients"
-	// ProxyParameter sends exports through the company's HTTP proxy.
+	// ProxyParameter is the Gateway parameter that sends exports through the organization's HTTP proxy.
 	ProxyParameter = "auditLogUseProxy"
 )
 
-// ReducedSizeAnnotation is on proxy Pods whose buffer or records are smaller than the parameters ask for. Its value is a sentence
-// for the Gateway's status.
+// ReducedSizeAnnotation is set on proxy Pods whose audit buffer or record size is smaller than the parameters specify.
+// Its value is a sentence for the Gateway's status.
 const ReducedSizeAnnotation = "gangway.dev/audit-log-size"
 
 const (
-	// DefaultMaxRecordSize leaves room for several records in the 4 MiB that a collector accepts over gRPC by default.
+	// DefaultMaxRecordSize lets several records fit in the 4 MiB that a collector accepts over gRPC by default.
 	DefaultMaxRecordSize = 1 << 20
-	// MinRecordSize leaves space for some content beside a record's other attributes.
+	// MinRecordSize is the lower limit for Settings.MaxRecordSize. It leaves space for some content in addition to a
+	// record's other attributes.
 	MinRecordSize = 32 << 10
-	// MaxRecordSize is below the 20 MiB that a collector accepts over HTTP by default.
+	// MaxRecordSize is the upper limit for Settings.MaxRecordSize. It is below the 20 MiB that a collector accepts over
+	// HTTP by default.
 	MaxRecordSize = 16 << 20
 
-	// DefaultBufferSize applies unless an eighth of the Pod's memory limit is smaller.
+	// DefaultBufferSize is the default for Settings.BufferSize, unless an eighth of the Pod's memory limit is smaller.
 	DefaultBufferSize = 128 << 20
 	// MinBufferSize is the lower limit for Settings.BufferSize.
 	MinBufferSize = 1 << 20
 	// MaxBufferSize is the upper limit for Settings.BufferSize.
 	MaxBufferSize = 64 << 30
-	// RecordsPerBuffer is the least number of full records that a buffer must hold.
+	// RecordsPerBuffer is the minimum number of maximum-size records that must fit in the buffer.
 	RecordsPerBuffer = 4
 )
 
 // Settings configure the audit log of one proxy Pod.
 type Settings struct {
 	Endpoint otlpsettings.Endpoint
-	// HeadersDir is a mounted Secret. Each file in it is a header of the export requests. It can be empty.
+	// HeadersDir is the directory of a mounted Secret, in which each file is a header for the export requests.
+	// HeadersDir can be empty.
 	HeadersDir string
-	// ConfirmedFile is the path of the mounted ConfirmedKey. It can be empty, and the file need not exist.
+	// ConfirmedFile is the path at which the Secret key ConfirmedKey is mounted. The path can be empty, and the file
+	// need not exist.
 	ConfirmedFile string
 	OnFailure     OnFailure
 	// MaxRecordSize limits the encoded size of one record, in bytes.
@@ -73,9 +77,10 @@ func (s Settings) WithDefaults() Settings {
 	return s
 }
 
-// RulesID identifies the settings that decide which requests can be served without a record. Only a new Pod can change them.
+// RulesID returns a hash of the settings that decide which requests can be served without an audit record. Changing
+// these settings requires a new Pod.
 func (s *Settings) RulesID() string {
-	// Package fmt prints a map in the order of its keys.
+	// The hash is stable because package fmt prints a map in key order.
 	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, cmp.Or(s.OnFailure, Drop), s.ExcludedModels, s.ExcludedClients)))
 }
 
@@ -85,11 +90,11 @@ type OnFailure string
 const (
 	// Drop serves the request, and counts its record as dropped. It is the default.
 	Drop OnFailure = "Drop"
-	// Reject responds with status 503.
+	// Reject responds with status 503 to a request that cannot be recorded.
 	Reject OnFailure = "Reject"
 )
 
-// ParseOnFailure returns an OnFailure, or the rule that the text breaks.
+// ParseOnFailure parses the value of OnFailureParameter. Its error states the rule that the text violates.
 func ParseOnFailure(text string) (OnFailure, error) {
 	if action := OnFailure(text); action == Drop || action == Reject {
 		return action, nil

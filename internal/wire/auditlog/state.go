@@ -4,11 +4,11 @@ package auditlog
 type State struct {
 	// Enabled is false for a Pod without an audit log endpoint, and for a Pod of an earlier release.
 	Enabled bool `json:"enabled,omitzero"`
-	// Failure says why the latest export failed. It is also set while the endpoint keeps refusing a record.
+	// Failure says why the latest export failed. It is also set while the endpoint keeps rejecting a record.
 	Failure Failure `json:"failure,omitzero"`
-	// Dropping says that the Pod has lost a record in the last five minutes.
+	// Dropping is true if the Pod has lost a record in the last five minutes.
 	Dropping bool `json:"dropping,omitzero"`
-	// Rejecting says that new requests currently get status 503.
+	// Rejecting is true if new requests currently get status 503 because they cannot be recorded.
 	Rejecting bool `json:"rejecting,omitzero"`
 
 	// Process is a random ID that changes when the container restarts. It is empty for release 0.8.0, which reports none of the
@@ -16,15 +16,16 @@ type State struct {
 	Process string `json:"process,omitzero"`
 	// Rules is the Pod's Settings.RulesID.
 	Rules string `json:"rules,omitzero"`
-	// Starting says that the first export has not finished yet.
+	// Starting is true until the Pod's first export has finished.
 	Starting bool `json:"starting,omitzero"`
-	// Destination is the ID of the Destination in use, once it has accepted an export.
+	// Destination is the ID of the Destination in use. It is set once that Destination has accepted an export.
 	Destination string `json:"destination,omitzero"`
-	// SwitchFailure says why the Pod has not switched to the wanted Destination.
+	// SwitchFailure says why the Pod has not switched to the desired Destination.
 	SwitchFailure Failure `json:"switchFailure,omitzero"`
-	// Holding says that the Pod probably has records of served requests in memory, which it would lose if it stopped now.
+	// Holding is true if the Pod probably has unsent records of served requests in memory, which it would lose if it
+	// stopped now.
 	Holding bool `json:"holding,omitzero"`
-	// Stripping says that the Pod has sent a record without its content in the last five minutes.
+	// Stripping is true if the Pod has sent a record without its content in the last five minutes.
 	Stripping bool `json:"stripping,omitzero"`
 }
 
@@ -36,7 +37,7 @@ const (
 	Unreachable Failure = "Unreachable"
 	// CertificateError means that the TLS handshake failed because of a certificate.
 	CertificateError Failure = "CertificateError"
-	// ProxyFailed means that the export did not pass the company's HTTP proxy.
+	// ProxyFailed means that the export did not get through the organization's HTTP proxy.
 	ProxyFailed Failure = "ProxyFailed"
 	// Overloaded means that the endpoint asked for a retry, for example with status 429 or 503.
 	Overloaded Failure = "Overloaded"
@@ -44,13 +45,13 @@ const (
 	Unauthorized Failure = "Unauthorized"
 	// Refused means any other response that OTLP does not retry, such as status 400 or 404, or a redirect.
 	Refused Failure = "Refused"
-	// RecordsRefused means that the endpoint accepts probes, but keeps refusing some records.
+	// RecordsRefused means that the endpoint accepts probes, but keeps rejecting some records.
 	RecordsRefused Failure = "RecordsRefused"
 	// InvalidSecret means that the Secret is missing or empty, or that one of its keys or values is not valid in a header.
 	InvalidSecret Failure = "InvalidSecret"
 )
 
-// Sanitized returns a reported State whose text is safe to store in a Lease and to use in a condition.
+// Sanitized returns a copy of a reported State whose strings are safe to store in a Lease and to use in a condition.
 func (s State) Sanitized() State {
 	const maxID = 32
 	s.Failure, s.SwitchFailure = s.Failure.Known(), s.SwitchFailure.Known()

@@ -1,5 +1,5 @@
-// Package balancing has the settings of a BackendLBPolicy as the control plane sends them to data planes. Data planes save
-// them, so the names in JSON never change.
+// Package balancing defines the load balancing settings that the control plane sends to proxy Pods for each backend.
+// Most of them come from a BackendLBPolicy. Proxy Pods save the settings, so the JSON field names must never change.
 package balancing
 
 import (
@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// The values of Settings.Type.
+// These are the values of Settings.Type.
 const (
 	RoundRobin     = "RoundRobin"
 	LeastRequest   = "LeastRequest"
@@ -18,26 +18,27 @@ const (
 	PrefixAware    = "PrefixAware"
 )
 
-// The values of Settings.HashKey.
+// These are the values of Settings.HashKey.
 const (
 	KeySourceIP = "SourceIP"
 	KeyHeader   = "Header"
 	KeyHostname = "Hostname"
 )
 
-// ResponsesFilter is the name of the filter whose secret is the seed for the ids of stored responses.
+// ResponsesFilter is the name of the filter whose secret is the seed for the IDs of stored responses in the Responses
+// API.
 const ResponsesFilter = "stored-responses"
 
 // CheckKeyFilter is the name of the filter whose secret is the API key for health checks.
 const CheckKeyFilter = "health-check-key"
 
-// Settings say how the servers of a backend are used. A zero field has the default, or turns its feature off.
+// Settings configure how the proxy uses a backend's servers. A zero field selects the default, or disables its feature.
 type Settings struct {
 	Type       string        `json:"type,omitzero"`
 	HashKey    string        `json:"hashKey,omitzero"`
 	HashHeader string        `json:"hashHeader,omitzero"`
 	SlowStart  time.Duration `json:"slowStart,omitzero"`
-	// ShortPromptsFirst is set only with the Type PrefixAware. Proxy Pods before 0.8.0 ignore it.
+	// ShortPromptsFirst is set only if Type is PrefixAware. Proxy Pods before 0.8.0 ignore it.
 	ShortPromptsFirst bool `json:"shortPromptsFirst,omitzero"`
 
 	Session     Session     `json:"session,omitzero"`
@@ -46,7 +47,8 @@ type Settings struct {
 	Outliers    Outliers    `json:"outliers,omitzero"`
 	Timeouts    Timeouts    `json:"timeouts,omitzero"`
 	Queue       Queue       `json:"queue,omitzero"`
-	// KeepAlive is the silence after which a stream gets a keep-alive. Data planes before 0.5.0 ignore it.
+	// KeepAlive is how long a streaming response can be silent before the proxy sends a keep-alive. Proxy Pods before
+	// 0.5.0 ignore it.
 	KeepAlive time.Duration `json:"keepAlive,omitzero"`
 	// NoQuarantine disables the quarantine of requests that crash engines. Proxy Pods before 0.9.0 ignore it.
 	NoQuarantine bool `json:"noQuarantine,omitzero"`
@@ -54,39 +56,42 @@ type Settings struct {
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
 	IdleTimeout    time.Duration `json:"idleTimeout,omitzero"`
 
-	// PrefillDecode comes from the gatewayRef of a ModelServing, not from a policy.
+	// PrefillDecode is derived from a ModelServing's gatewayRef, not from a policy.
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitzero"`
-	// Checked comes from the Pods of a model, and is set only with HealthCheck.Generate.
+	// Checked lists the servers to health-check. It is derived from the model's Pods, and is set only with
+	// HealthCheck.Generate.
 	Checked *Checked `json:"checked,omitzero"`
-	// The sizes of the servers have two names on the wire, because released data planes watch the engines whenever they get
-	// "sizing". Use SetSizes, Flag and WatchesEngines.
+	// Sizing and Stated both carry the servers' concurrency limits. There are two fields because released proxy Pods
+	// monitor the engines whenever they receive "sizing". Access them through SetSizes, Flag and WatchesEngines.
 	Sizing *Sizing `json:"sizing,omitzero"`
 	Stated *Sizing `json:"stated,omitzero"`
-	// Names comes from the Pods of a model.
+	// Names lists the model names that each revision serves. It is derived from the model's Pods.
 	Names *Names `json:"names,omitzero"`
-	// Ranks comes from the Pods of a model, and is set only if some of them have data-parallel ranks.
+	// Ranks is derived from the model's Pods, and is set only if some of them have data-parallel ranks.
 	Ranks *Ranks `json:"ranks,omitzero"`
-	// Versions and LostWorkers come from the Pods of a model. Data planes before 0.7.0 ignore them.
+	// Versions and LostWorkers are derived from the model's Pods. Proxy Pods before 0.7.0 ignore them.
 	Versions    *Versions    `json:"versions,omitzero"`
 	LostWorkers *LostWorkers `json:"lostWorkers,omitzero"`
 }
 
-// LostWorkers has the servers whose role replica has a worker on an unreachable node, also if they have left the endpoints.
+// LostWorkers lists the servers whose role replica has a worker Pod on an unreachable node, even if those servers have
+// been removed from the endpoints.
 type LostWorkers struct {
-	// Servers are sorted, and have the form HOST:PORT.
+	// Servers is a sorted list of HOST:PORT addresses.
 	Servers []string `json:"servers"`
 }
 
-// Has reports whether the server at an address has lost a worker. The LostWorkers can be nil.
+// Has reports whether the server at an address has lost a worker Pod. The receiver can be nil.
 func (l *LostWorkers) Has(address string) bool { return l != nil && has(l.Servers, address) }
 
-// Sizing says how many sequences the servers run at once.
+// Sizing describes how many sequences each of a backend's servers can run concurrently.
 type Sizing struct {
-	// Flags has the sizes that the servers' containers state, by address.
+	// Flags maps a server's address to the concurrency limit that its container's flags specify.
 	Flags map[string]demand.Size `json:"flags,omitempty"`
 }
 
-// SetSizes sets the sizes that the servers' containers state, by address, and the result of WatchesEngines.
+// SetSizes stores the concurrency limits that the servers' flags specify, keyed by address. It also sets the value that
+// WatchesEngines returns.
 func (s *Settings) SetSizes(flags map[string]demand.Size, watchesEngines bool) {
 	if watchesEngines {
 		s.Sizing, s.Stated = &Sizing{flags}, nil
@@ -95,10 +100,11 @@ func (s *Settings) SetSizes(flags map[string]demand.Size, watchesEngines bool) {
 	}
 }
 
-// WatchesEngines reports whether a data plane asks the engines for their sizes, and watches whether they are full.
+// WatchesEngines reports whether the proxy asks the engines for their concurrency limits, and monitors whether the
+// engines are full.
 func (s *Settings) WatchesEngines() bool { return s.Sizing != nil }
 
-// Flag returns the size that the container at an address states, or zero.
+// Flag returns the concurrency limit that the flags of the server at an address specify, or the zero Size.
 func (s *Settings) Flag(address string) demand.Size {
 	if sizes := cmp.Or(s.Sizing, s.Stated); sizes != nil {
 		return sizes.Flags[address]
@@ -106,29 +112,33 @@ func (s *Settings) Flag(address string) demand.Size {
 	return demand.Size{}
 }
 
-// Checked has the servers of a model that have served and still run. A data plane checks them also while they get no requests,
-// since an engine that hangs can fail its probe. Such a server is not among the endpoints, so that no data plane of another
-// release or maker can send it a request.
+// Checked lists a model's servers that have been serving and are still running. The proxy health-checks them even while
+// they get no requests, because a hung engine can fail its readiness probe. Such a server is left out of the endpoints,
+// so that a proxy of another release or vendor cannot send requests to it.
 //
-// The servers that do get requests are listed too. So a check goes on when its server leaves the endpoints, which arrive separately.
+// The servers that do get requests are listed too, so that a check continues when its server is removed from the
+// endpoints, which arrive in a separate update.
 type Checked struct {
-	// Servers are sorted by address. Each has only its Address and, with prefill and decode, its Role.
+	// Servers is sorted by address. Each entry has only its Address and, for a model with prefill and decode roles, its
+	// Role.
 	Servers []Server `json:"servers"`
 }
 
-// Session keeps a client on one server.
+// Session configures session persistence, which keeps a client on one server.
 type Session struct {
 	// Name is the name of the cookie, or of the header if Header is set.
 	Name   string `json:"name"`
 	Header bool   `json:"header,omitzero"`
-	// Lifetime is 0 without a limit. A Permanent cookie expires after the Lifetime; other cookies end with the session of the browser.
+	// Lifetime is how long a session lasts, or 0 for no limit. A Permanent cookie expires after the Lifetime, and other
+	// cookies expire when the browser session ends.
 	Lifetime  time.Duration `json:"lifetime,omitzero"`
 	Permanent bool          `json:"permanent,omitzero"`
-	// Seed is what all data planes derive the key of the tokens from. Clients do not know it.
+	// Seed is the value from which all proxy Pods derive the key for session tokens. It is not known to clients.
 	Seed string `json:"seed,omitzero"`
 }
 
-// HealthCheck is a GET of Path, unless that is empty, and with Generate a request for one token.
+// HealthCheck configures active health checks. The proxy sends a GET request for Path, unless Path is empty. If
+// Generate is set, it also sends a request that generates one token.
 type HealthCheck struct {
 	Path               string        `json:"path"`
 	Interval           time.Duration `json:"interval"`
@@ -141,37 +151,39 @@ type HealthCheck struct {
 	ReplaceAfter time.Duration `json:"replaceAfter,omitzero"`
 }
 
-// Timeouts limit how long a stream waits for its server.
+// Timeouts limit how long a streaming request waits for its first token and for each later token.
 type Timeouts struct {
 	FirstToken    time.Duration `json:"firstToken,omitzero"`
 	BetweenTokens time.Duration `json:"betweenTokens,omitzero"`
 }
 
-// Queue lets requests wait while the servers are full.
+// Queue configures the queue in which requests wait while all servers are full.
 type Queue struct {
 	RequestsPerServer int           `json:"requestsPerServer"`
 	MaxWaiting        int           `json:"maxWaiting"`
 	Timeout           time.Duration `json:"timeout"`
-	// ReservedPercent of the slots are only for priorities from ReservedFor on.
+	// ReservedPercent is the percentage of slots that are reserved for requests with a priority of at least
+	// ReservedFor.
 	ReservedPercent int `json:"reservedPercent,omitzero"`
 	ReservedFor     int `json:"reservedFor,omitzero"`
-	// FollowsEngines says that each server has the slots that its flags or its engine state. RequestsPerServer is then an estimate, for the
-	// data planes before 0.4.0.
+	// FollowsEngines is true if each server's number of slots comes from its flags or from its engine.
+	// RequestsPerServer is then an estimate for proxy Pods before 0.4.0.
 	FollowsEngines bool `json:"followsEngines,omitzero"`
 }
 
-// Outliers says when a server that fails requests is ejected.
+// Outliers configures outlier detection, which temporarily ejects a failing server from load balancing.
 type Outliers struct {
-	// Failures is the number of failed requests in a row that ejects a server.
+	// Failures is the number of consecutive failed requests that ejects a server.
 	Failures int `json:"failures"`
-	// Interval is how long an ejected server gets no further request while the request that tests it has no result.
+	// Interval is how long the proxy waits for the result of a test request to an ejected server before it sends that
+	// server another request.
 	Interval     time.Duration `json:"interval"`
 	BaseEjection time.Duration `json:"baseEjection"`
 	MaxPercent   int           `json:"maxPercent"`
 }
 
-// DefaultOutliers apply without a policy.
+// DefaultOutliers is the outlier detection that applies unless a policy configures it.
 var DefaultOutliers = Outliers{Failures: 3, Interval: 6 * time.Second, BaseEjection: 2 * time.Second, MaxPercent: 50}
 
-// MaxEjection is the time up to which repeated ejections grow.
+// MaxEjection returns the upper limit for the ejection time, which grows when a server is ejected repeatedly.
 func (o Outliers) MaxEjection() time.Duration { return max(o.BaseEjection, 15*o.BaseEjection) }

@@ -1,37 +1,42 @@
 package balancing
 
-// Names says which names the servers of a model take. A backend has Names only while the revisions of its model take different names.
+// Names lists the model names that each of a model's servers accepts. A backend has Names only while the revisions of
+// its model accept different names.
 //
-// Names lists servers from the moment at which they have an address, so a data plane knows their names before it gets their endpoints.
+// A server is listed as soon as it has an address, so a proxy Pod knows the server's names before it receives the
+// endpoint.
 type Names struct {
-	// Revisions are the revisions that have Pods, and the newest revision. Revisions with the same names are one entry.
+	// Revisions lists the revisions that have Pods, and the newest revision. Revisions with the same names are merged
+	// into one entry.
 	Revisions []Revision `json:"revisions"`
 }
 
-// Revision has the names of some servers.
+// Revision lists the model and adapter names that the servers of one revision accept.
 type Revision struct {
-	// Models are the names of the model itself. A request for an alias gets the first name if these servers lack the alias's model.
+	// Models lists the names of the base model. A request for an alias is sent with the first name if these servers do
+	// not serve the alias's target.
 	Models   []string `json:"models,omitempty"`
 	Adapters []string `json:"adapters,omitempty"`
-	// StandIns is for an alias that stood for an adapter in this revision, and now stands for another name. It maps the new name
-	// to the adapter. A request for the alias gets the adapter on these servers, since the model itself would answer differently.
+	// StandIns handles an alias that resolved to an adapter in this revision, but resolves to another name in the
+	// current spec. It maps the new name to that adapter. These servers get requests for the alias with the adapter's
+	// name, because the base model would respond differently.
 	StandIns map[string]string `json:"standIns,omitempty"`
-	// Others says what the servers do with any other name.
+	// Others describes how the servers handle a name that is in neither Models nor Adapters.
 	Others OtherNames `json:"others,omitzero"`
-	// Servers are sorted, and have the form HOST:PORT.
+	// Servers is a sorted list of the HOST:PORT addresses of the revision's servers.
 	Servers []string `json:"servers,omitempty"`
 }
 
-// OtherNames is what a server does with a name that its flags do not list. A data plane takes a value that it does not know
-// for AcceptsOthers.
+// OtherNames describes how a server handles a model name that its flags do not list. The proxy treats an unknown value
+// as AcceptsOthers.
 type OtherNames string
 
 const (
-	// AcceptsOthers is for an engine that ignores the name, and for a server of which nothing is known.
+	// AcceptsOthers means that the engine ignores the model name, or that nothing is known about the server.
 	AcceptsOthers OtherNames = ""
-	// RefusesOthers is for an engine that answers other names with status 404.
+	// RefusesOthers means that the engine responds to unlisted model names with status 404.
 	RefusesOthers OtherNames = "refuses"
-	// MayHaveOthers is for an engine that refuses unknown names, but can have more names than its flags list, for example because
-	// it loads adapters while it runs.
+	// MayHaveOthers means that the engine rejects unknown model names, but may serve more names than its flags list,
+	// for example because it loads adapters at run time.
 	MayHaveOthers OtherNames = "mayHave"
 )

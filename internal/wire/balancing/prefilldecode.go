@@ -2,34 +2,36 @@ package balancing
 
 import "slices"
 
-// The values of PrefillDecode.Protocol.
+// These are the values of PrefillDecode.Protocol.
 const (
 	VLLM   = "vLLM"
 	SGLang = "SGLang"
 )
 
-// The values of Server.Role, whatever the roles of the ModelServing are called.
+// These are the values of Server.Role. They do not depend on the role names in the ModelServing.
 const (
 	Prefill = "prefill"
 	Decode  = "decode"
 )
 
-// PrefillDecode makes a data plane send a request to a prefill and a decode server.
+// PrefillDecode makes the proxy send each request to both a prefill server and a decode server.
 //
-// It has the servers of both roles, so that they change together. The endpoints of the cluster are the decode servers alone:
-// they are for the data planes that do not know these settings.
+// It lists the servers of both roles, so that they are updated together. The backend cluster's endpoints contain only
+// the decode servers, and exist for proxies that do not understand these settings.
 type PrefillDecode struct {
 	Protocol string `json:"protocol"`
-	// MinPromptBytes is the length below which a prompt goes to decode alone.
+	// MinPromptBytes is the prompt length below which a request skips prefill and goes directly to a decode server.
 	MinPromptBytes int `json:"minPromptBytes,omitzero"`
-	// Servers are sorted by address. A group can lack either role.
+	// Servers is sorted by address. A ServingGroup can be missing either role.
 	Servers []Server `json:"servers,omitempty"`
 }
 
-// DecodesAlone reports whether a model can do without its prefill servers. A decode server of SGLang cannot compute a prompt.
+// DecodesAlone reports whether the model's decode servers can serve requests without a prefill server. An SGLang decode
+// server cannot process a prompt.
 func (p *PrefillDecode) DecodesAlone() bool { return p.Protocol != SGLang }
 
-// CanServe reports whether a model has the ready servers that a request needs.
+// CanServe reports whether the model has a decode server that is not draining and, unless DecodesAlone is true, such a
+// prefill server in the same group.
 func (p *PrefillDecode) CanServe() bool {
 	hasPrefill := map[string]bool{}
 	for _, s := range p.Servers {
@@ -40,19 +42,21 @@ func (p *PrefillDecode) CanServe() bool {
 	})
 }
 
-// Server is the entry Pod of a role replica.
+// Server describes the entry Pod of a role replica, which is the Pod that receives the replica's requests.
 type Server struct {
-	// Address is HOST:PORT.
+	// Address is the server's HOST:PORT.
 	Address string `json:"address"`
 	Role    string `json:"role,omitzero"`
-	// Group is the name of the ServingGroup. Both servers of a request are of one group. If some servers of a group must not be a
-	// pair, because a rollout changes the weights, Group has a suffix that keeps them apart.
+	// Group is the name of the ServingGroup. A request's prefill and decode servers always have the same Group. If some
+	// servers in a ServingGroup must not be paired, because a rollout is changing the weights, Group has a suffix that
+	// keeps them apart.
 	Group string `json:"group,omitzero"`
-	// Revision is equal for the servers of a group whose templates belong together. Servers of different Revisions are a pair only
-	// if the group has no pair of the same Revision.
+	// Revision is the same for the servers in a group whose Pod templates belong together. Servers with different
+	// Revisions are paired only if the group has no pair with the same Revision.
 	Revision string `json:"revision,omitzero"`
-	// BootstrapPort is where the decode servers of SGLang meet this prefill server.
+	// BootstrapPort is the port on which SGLang decode servers connect to this prefill server.
 	BootstrapPort int `json:"bootstrapPort,omitzero"`
-	// Draining servers get requests only if no other server of their role is left.
+	// Draining is true if the server is being drained. It then gets requests only if no other server of its role is
+	// left.
 	Draining bool `json:"draining,omitzero"`
 }

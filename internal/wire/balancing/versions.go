@@ -2,34 +2,39 @@ package balancing
 
 import "slices"
 
-// Versions tells the servers of a rollout apart. A backend has it only while its model has status.judgedRevisions.
+// Versions identifies the servers that run a new or failed revision during a rollout. A backend has Versions only while
+// its model has status.judgedRevisions.
 //
-// It lists servers from the moment at which they have an address, so it reaches a data plane before their endpoints do. The
-// lists are sorted, and have the form HOST:PORT.
+// A server is listed as soon as it has an address, so a proxy Pod knows the server's version before it receives the
+// endpoint. The lists contain sorted HOST:PORT addresses.
 type Versions struct {
-	// Comparison names the evidence on the New servers. It is empty if no version is being judged.
+	// Comparison is the key under which proxy Pods collect failure evidence about the New servers. It is empty if no
+	// revision is being analyzed.
 	Comparison string `json:"comparison,omitzero"`
-	// AllErrors says that a refusal with 400, 404 or 422 counts as a failure.
+	// AllErrors is true if responses with status 400, 404 or 422 also count as failures.
 	AllErrors bool     `json:"allErrors,omitzero"`
 	New       []string `json:"new,omitempty"`
-	// Failed servers do not count as draining, even if their endpoints say so. The endpoints say so only for data planes before
-	// 0.7.0, which ignore Versions.
+	// Failed lists the servers of a revision that has been found to fail requests. They do not count as draining, even
+	// if their endpoints are marked as draining. That mark exists only for proxy Pods before 0.7.0, which ignore
+	// Versions.
 	Failed []string `json:"failed,omitempty"`
 }
 
-// Version is the part that a server has in a rollout. A greater Version deserves less trust.
+// Version classifies a server as old, new or failed during a rollout. The greater the Version, the less the server is
+// trusted.
 type Version uint8
 
 const (
-	// OldVersion is also the Version of all servers outside a rollout.
+	// OldVersion is the Version of servers on the old revision, and of all servers when there is no rollout.
 	OldVersion Version = iota
-	// NewVersion is being compared with the old version.
+	// NewVersion is the Version of servers whose revision is being compared with the old revision.
 	NewVersion
-	// FailedVersion gets a request only if no other server can take it, or has room for it.
+	// FailedVersion is the Version of servers whose revision fails requests. Such a server gets a request only if no
+	// other server can serve it or has capacity for it.
 	FailedVersion
 )
 
-// Of returns the Version of the server at an address. The Versions can be nil.
+// Of returns the Version of the server at an address. The receiver can be nil.
 func (v *Versions) Of(address string) Version {
 	switch {
 	case v == nil:

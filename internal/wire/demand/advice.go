@@ -5,43 +5,47 @@ import (
 	"time"
 )
 
-// Advice is the answer to a Report, by backend.
+// Advice is the control plane's response to a proxy Pod's Report. It is keyed by backend.
 type Advice map[string]BackendAdvice
 
-// BackendAdvice is what a data plane cannot see itself.
+// BackendAdvice is the information about a backend that a proxy Pod cannot observe itself, such as the load on the
+// other proxy Pods.
 type BackendAdvice struct {
-	// SlotClaims has the claims of each data plane, in an order that is the same for all of them, and Own is the index of the data
-	// plane that gets the advice. SlotClaims is empty if the control plane, or a data plane with requests, is of a release
-	// without claims.
+	// SlotClaims lists each proxy Pod's claims for queue slots, in an order that is the same for all Pods. Own is the
+	// index of the Pod that receives the advice. SlotClaims is empty if the control plane, or a proxy Pod that has
+	// requests, runs a release that does not support claims.
 	SlotClaims [][]Claim `json:"claims,omitempty"`
 	Own        int       `json:"own,omitempty"`
-	// Others has the requests of each other data plane that has some, in ascending order. It decides the shares where
-	// SlotClaims is empty or not understood.
+	// Others lists the request counts of the other proxy Pods that have requests, in ascending order. It determines how
+	// the slots are divided if SlotClaims is empty or the receiver does not understand it.
 	Others []int `json:"others,omitempty"`
-	// Measured has the mean slots that data planes have measured on the servers of each role, or 0. A new one begins with them.
+	// Measured is, for each role, the mean number of slots per server that proxy Pods have measured, or 0. A new proxy
+	// Pod starts with these values.
 	Measured [Roles]int `json:"measured,omitzero"`
-	// MeasuredWith has the Traffic of these sizes.
+	// MeasuredWith is, for each role, the traffic pattern under which the Measured value was obtained.
 	MeasuredWith [Roles]Traffic `json:"measuredWith,omitzero"`
-	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
+	// Draining lists the IP addresses of the Pods that are being drained, keyed by podreport.DrainKey.
 	Draining map[string][]string `json:"draining,omitempty"`
-	// ForeignPorts has, by the same key, the ports at these addresses that belong to other Pods, as with the network of the host.
-	// Data planes before 0.5.0 wait for the requests of those Pods too.
+	// ForeignPorts lists the ports at the Draining addresses that belong to other Pods, as happens with host
+	// networking. It has the same keys as Draining. Proxy Pods before 0.5.0 also wait for the requests of those other
+	// Pods.
 	ForeignPorts map[string][]int32 `json:"foreignPorts,omitempty"`
-	// LoadQueryTime is set while the manager wants a Survey.
+	// LoadQueryTime is when the manager asked for the load of each server (a Survey). It is set only while the manager
+	// wants that result.
 	LoadQueryTime time.Time `json:"surveyAsked,omitzero"`
 }
 
-// Advise returns what the data plane with the name own needs to find its Share of a model's slots. Data planes without a
-// report are left out.
+// Advise returns the advice that the proxy Pod named own needs to compute its Share of a model's slots. Other proxy
+// Pods without a report are ignored.
 func Advise(planes []Plane, own, model string) BackendAdvice {
 	if !slices.ContainsFunc(planes, func(p Plane) bool { return p.Name == own }) {
-		planes = append(slices.Clip(planes), Plane{Name: own}) // Its Pod is not known to run yet.
+		planes = append(slices.Clip(planes), Plane{Name: own}) // The requesting Pod is not yet known to be running.
 	}
 	var advice BackendAdvice
 	allSendClaims := true
 	for _, p := range planes {
 		load := p.Report[model]
-		// A request keeps its slot during its call to prefill.
+		// A request occupies its slot during the prefill call too.
 		requests := load.Requests[Main].All() + load.Requests[Prefill].All()
 		switch {
 		case p.Name == own:
@@ -61,7 +65,8 @@ func Advise(planes []Plane, own, model string) BackendAdvice {
 	return advice
 }
 
-// SetMeasured passes on the largest sizes that data planes report as measured.
+// SetMeasured sets Measured and MeasuredWith to the largest measured server size that any proxy Pod reports for each of
+// the model's roles.
 func (a *BackendAdvice) SetMeasured(planes []Plane, model string) {
 	for _, p := range planes {
 		for role, size := range p.Report[model].Sizes {
@@ -72,12 +77,14 @@ func (a *BackendAdvice) SetMeasured(planes []Plane, model string) {
 	}
 }
 
-// MeasuredSize returns what SetMeasured has passed on. It is not known if that was nothing.
+// MeasuredSize returns the server size that SetMeasured stored for a role. If there was no measurement, the result's
+// IsKnown method returns false.
 func (a *BackendAdvice) MeasuredSize(role Role) Size {
 	return Size{Slots: a.Measured[role], Origin: Measured, Traffic: a.MeasuredWith[role]}
 }
 
-// HasPeers reports whether the slots are divided by the claims of several data planes.
+// HasPeers reports whether the advice contains the slot claims of several proxy Pods, among which the slots must be
+// divided.
 func (a *BackendAdvice) HasPeers() bool {
 	return len(a.SlotClaims) > 1 && a.Own >= 0 && a.Own < len(a.SlotClaims)
 }

@@ -1,47 +1,53 @@
-// Package demand has what the control plane and the data planes tell each other about the requests for models: which are
-// idle, and the load of each.
+// Package demand defines what the control plane and the proxy Pods exchange about the demand for models: which models
+// are idle, and how much load each model has.
 //
-// Once in each Interval, a data plane sends a Report and gets Advice. Its replica of the control plane writes the Report to
-// the data plane's Lease if it has changed, which a Smoother makes rare. All replicas read all Leases, so each can compute
-// the Sum for a model, and tell a data plane what the others need.
+// Once per Interval, a proxy Pod sends a Report and receives Advice. The control plane replica to which the Pod is
+// connected writes the Report to the Pod's Lease if it has changed, and a Smoother keeps such changes rare. Every
+// replica reads all Leases, so each can compute the Sum for a model, and tell a proxy Pod what the other proxy Pods
+// need.
 package demand
 
 import "time"
 
-// DefaultIdleSeconds is the default of scaleToZero.idleSeconds.
+// DefaultIdleSeconds is the default value of scaleToZero.idleSeconds.
 const DefaultIdleSeconds = 900
 
-// Settings are those of a backend. They are zero if its model never sleeps.
+// Settings are a backend's settings and state for scaling to zero and model swapping. They are zero if the backend's
+// model never scales to zero.
 type Settings struct {
-	// Model is KIND/NAMESPACE/NAME. It can have several backends.
+	// Model identifies the model as KIND/NAMESPACE/NAME. One model can have several backends.
 	Model   string        `json:"model"`
 	Idle    time.Duration `json:"idle"`
 	Hold    time.Duration `json:"hold"`
 	MaxHeld int           `json:"maxHeld"`
-	// Unschedulable says that the model has no server, and that the cluster has no room for a server.
+	// Unschedulable is true if the model has no server, and the Kubernetes cluster has no capacity to run one.
 	Unschedulable bool `json:"unschedulable,omitzero"`
-	// Yield is zero unless the model takes turns on GPUs.
+	// Yield is how long the model must be idle before it yields its GPUs to another model. It is zero unless the model
+	// uses model swapping.
 	Yield time.Duration `json:"yield,omitzero"`
-	// HoldsRequests says that new requests wait as if the model had no server, because it gives way or is about to.
+	// HoldsRequests is true if the proxy must buffer new requests as if the model had no server, for example because
+	// the model is yielding its GPUs or is about to.
 	HoldsRequests bool `json:"holdsRequests,omitzero"`
-	// WaitsForTurn says that the model cannot wake, because others keep the GPUs.
+	// WaitsForTurn is true if the model cannot scale up from zero because other models are using the GPUs.
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
-	// WaitsForQuota says that the model has no server, because Kueue has not admitted its Pods.
+	// WaitsForQuota is true if the model has no server because Kueue has not admitted its Pods.
 	WaitsForQuota bool `json:"waitsForQuota,omitzero"`
-	// RetryAfter is set if one of these waits is known to be long.
+	// RetryAfter is the retry delay to suggest to clients. It is set if the model's wait for GPUs is known to be long.
 	RetryAfter time.Duration `json:"retryAfter,omitzero"`
-	// FailsToStart says that the turn of the model has failed.
+	// FailsToStart is true if the model failed to start after it was swapped in.
 	FailsToStart bool `json:"failsToStart,omitzero"`
-	// FreesRoom says that a rollout or a recovery is stopping the model's last Pods. Only the control plane reads this field.
+	// FreesRoom is true if a rollout or a recovery is stopping the model's last Pods. Only the control plane reads this
+	// field.
 	FreesRoom bool `json:"-"`
 }
 
-// The states that a data plane reports for a model. They are stored in Leases.
+// These are the states that a proxy Pod reports for a model that can scale to zero. They are stored in Leases.
 const (
-	// Active wakes the model: it has or had a request.
+	// Active means that the model has a request, or has had one recently. It scales the model up from zero.
 	Active = "Active"
-	// Unknown keeps it as it is: the data plane has seen no request, but has not watched for long enough.
+	// Unknown means that the proxy Pod has not seen a request, but has not been watching for long enough to call the
+	// model idle. It leaves the model as it is.
 	Unknown = "Unknown"
-	// Idle lets it sleep.
+	// Idle means that the model has had no requests for its idle time, so it may scale to zero.
 	Idle = "Idle"
 )

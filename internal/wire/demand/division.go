@@ -2,19 +2,21 @@ package demand
 
 import "slices"
 
-// division gives the slots of a backend to the data planes, one slot at a time. Each data plane computes it from the same
-// claims, so they agree on who has which slot without talking to each other.
+// division distributes a backend's slots among the proxy Pods, one slot at a time. Every proxy Pod computes the
+// division from the same claims, so the Pods agree on the result without communicating with each other.
 type division struct {
 	capacity *Capacity
-	// own is the index of the data plane that computes it, and turn is the current TimeSlice.
+	// own is the index of the proxy Pod that computes the division, and timeSlice is the current TimeSlice.
 	own, turn int
-	// nextServer has for each data plane the index of the server on which it looks for its next slot.
+	// nextServer contains, for each proxy Pod, the index of the server at which the search for its next slot starts.
 	nextServer []int
 
-	// free has the slots that nobody has got, and leftByOthers also those of the own data plane.
+	// free contains the slots that have not been granted yet. leftByOthers contains those slots plus the slots granted
+	// to this proxy Pod.
 	free, leftByOthers Share
 	ownSlots           []int
-	// unmet has the priorities for which another data plane has got fewer slots than it claims, or waits for prompts to be read.
+	// unmet lists the priorities for which another proxy Pod was granted fewer slots than it claims, or has requests
+	// that wait for the servers to process earlier prompts.
 	unmet []int
 }
 
@@ -27,14 +29,14 @@ func newDivision(c *Capacity, a *BackendAdvice, turn int64) *division {
 		leftByOthers: c.spread(c.Slots()),
 		ownSlots:     make([]int, len(c.Servers)),
 	}
-	// The data planes begin as far apart as they can.
+	// Spread the proxy Pods' starting servers as far apart as possible.
 	for plane := range a.SlotClaims {
 		d.nextServer = append(d.nextServer, plane*len(c.Servers)/len(a.SlotClaims))
 	}
 	return d
 }
 
-// grant serves the claims of all data planes, from the highest priority down.
+// grant assigns slots to the claims of all proxy Pods, starting with the highest priority.
 func (d *division) grant(claims [][]Claim) {
 	var priorities []int
 	for _, c := range slices.Concat(claims...) {
@@ -71,12 +73,14 @@ func (d *division) grantPriority(claims [][]Claim, priority int) {
 	}
 }
 
-// othersWaitAbove reports whether requests of a higher priority than this one wait in another data plane.
+// othersWaitAbove reports whether another proxy Pod has waiting requests with a higher priority than the given
+// priority.
 func (d *division) othersWaitAbove(priority int) bool {
 	return len(d.unmet) > 0 && slices.Max(d.unmet) > priority
 }
 
-// grantOnServer serves a claim for a single server. It takes nothing if that server has no slots.
+// grantOnServer grants a claim that is tied to one server, as far as that server has free slots. It never grants slots
+// on another server.
 func (d *division) grantOnServer(plane int, c Claim) {
 	server, found := slices.BinarySearch(d.capacity.Servers, c.Server)
 	if !found {
@@ -88,8 +92,8 @@ func (d *division) grantOnServer(plane int, c Claim) {
 	}
 }
 
-// grantInRounds gives each data plane one slot in each round, until all have what they want or no slot is left. It
-// subtracts these slots from wanted.
+// grantInRounds gives each proxy Pod one slot per round, until every Pod has the number in wanted or no slot is left.
+// It subtracts the granted slots from wanted.
 func (d *division) grantInRounds(wanted []int, mayUseReserve bool) {
 	planes := d.order(wanted, mayUseReserve)
 	for len(planes) > 0 {
@@ -106,7 +110,8 @@ func (d *division) grantInRounds(wanted []int, mayUseReserve bool) {
 	}
 }
 
-// order returns the data planes that want slots. With fewer slots than data planes, a fixed order would starve the last.
+// order returns the indexes of the proxy Pods that want slots, in the order in which they get them. If there are fewer
+// slots than Pods, the order is rotated, because a fixed order would starve the last Pods.
 func (d *division) order(wanted []int, mayUseReserve bool) []int {
 	var planes []int
 	for plane, slots := range wanted {
@@ -117,10 +122,11 @@ func (d *division) order(wanted []int, mayUseReserve bool) []int {
 	first := 0
 	switch {
 	case !mayUseReserve && d.free.Unreserved < len(planes):
-		// They take turns, because one slot for each would fill the reserve.
+		// Rotate the first position over time, because one slot for every Pod would use up the reserved slots.
 		first = d.turn % len(planes)
 	case d.free.Slots() < len(planes):
-		// Each puts itself first, and so sends one request. The engine serves these in their order of arrival.
+		// Each Pod puts itself first, and therefore sends one request. The engine serves these requests in order of
+		// arrival.
 		first = max(0, slices.Index(planes, d.own))
 	}
 	return slices.Concat(planes[first:], planes[:first])

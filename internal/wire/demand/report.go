@@ -9,41 +9,45 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
-// Interval is the time between two Reports of a data plane.
+// Interval is how often a proxy Pod sends a Report.
 const Interval = time.Second
 
-// Role says which servers of a model a request needs.
+// Role distinguishes a model's prefill servers from its main servers in load reports.
 type Role int
 
 const (
-	// Main is the role that gets the requests of the route: with prefill and decode, it is decode.
+	// Main is the role of the servers to which the route sends requests. In a model with prefill and decode roles,
+	// these are the decode servers.
 	Main Role = iota
-	// Prefill gets the first of two calls.
+	// Prefill is the role of the prefill servers, which get the first of a request's two calls.
 	Prefill
-	// Roles is their number.
+	// Roles is the number of roles.
 	Roles
 )
 
-// Requests are those of one role.
+// Requests counts the requests for the servers of one role.
 type Requests struct {
-	// Open requests are at a server.
+	// Open is the number of requests in flight at the servers.
 	Open int `json:"open,omitempty"`
-	// Waiting requests wait for a slot, or for the model to wake. Those that wait for a limit of their client do not count.
+	// Waiting is the number of requests that are waiting for a slot or for a cold start. It excludes requests that are
+	// waiting because of their client's limits.
 	Waiting int `json:"waiting,omitempty"`
-	// Finished is how many requests left the servers in a second, in about the 10 seconds before Open or Waiting last changed.
+	// Finished is the number of requests per second that the servers completed, averaged over about 10 seconds before
+	// Open or Waiting last changed.
 	Finished float64 `json:"finished,omitempty"`
-	// TurnedAway is how many more requests would be open if none had been refused by the queue, been given up in it, or gone to
-	// a fallback. Releases before 0.4.0 do not report it.
+	// TurnedAway is how many more requests would be open if none had been rejected by the queue, abandoned in the
+	// queue, or sent to a fallback. Releases before 0.4.0 do not report it.
 	TurnedAway int `json:"turnedAway,omitempty"`
-	// Seconds is the usual time of a request at the servers. It is 0 if no request waits, if none has been answered yet, and
-	// in the reports of releases before 0.4.0.
+	// Seconds is the typical time that a request spends at the servers. It is 0 if no request is waiting, if no request
+	// has had a response yet, and in reports from releases before 0.4.0.
 	Seconds float64 `json:"seconds,omitempty"`
 }
 
-// All returns the number of requests that are in the data planes.
+// All returns the number of open and waiting requests.
 func (r Requests) All() int { return r.Open + r.Waiting }
 
-// Demand also counts the requests that were turned away.
+// Demand returns the number of open and waiting requests plus TurnedAway, the requests that would be open if the model
+// had had capacity for them.
 func (r Requests) Demand() int { return r.All() + r.TurnedAway }
 
 func (r *Requests) add(other Requests) {
@@ -54,48 +58,55 @@ func (r *Requests) add(other Requests) {
 	r.Seconds = max(r.Seconds, other.Seconds)
 }
 
-// Load is that of a backend or a model.
+// Load is the reported load and server state of one backend or model.
 type Load struct {
-	// Requests are smoothed.
+	// Requests contains the request counts for each role, after smoothing by a Smoother.
 	Requests [Roles]Requests `json:"requests,omitzero"`
-	// Sequences counts each of them with the sequences that it starts. It is zero if that makes no difference, and in the
-	// reports of earlier releases, so read it with InSequences.
+	// Sequences is like Requests, but counts each request once for every sequence that it generates. It is zero if the
+	// counts would be the same, and in reports from earlier releases, so read it through InSequences.
 	Sequences [Roles]Requests `json:"sequences,omitzero"`
-	// ByName has the part of the Demand that only some servers can answer, by the name of the model or adapter that it asks for.
-	// It is nil while all servers know the same names, and in the reports of releases before 0.6.0.
+	// ByName is the part of Demand that only some servers can serve, keyed by the requested model or adapter name. It
+	// is nil while all servers serve the same names, and in reports from releases before 0.6.0.
 	ByName map[string]int `json:"byName,omitempty"`
-	// Claims are for the slots of a queue. The list is nil without a queue and in the reports of earlier releases. If the
-	// requests need no slots, it is empty but not nil.
+	// Claims lists the queue slots that the requests occupy or are waiting for. It is nil if there is no queue, and in
+	// reports from earlier releases. If the requests need no slots, it is empty but not nil.
 	Claims []Claim `json:"claims,omitzero"`
-	// Sizes has the mean size of a server of each role. It is zero if the data plane knows no more than the flags say.
+	// Sizes is the mean concurrency limit of a server in each role. It is zero if the proxy Pod knows nothing beyond
+	// what the servers' flags specify.
 	Sizes [Roles]Size `json:"sizes,omitzero"`
-	// SizesAreCurrent says that the data plane has held its Sizes against the present traffic. It is set only while some data
-	// plane reports a measured size. Those of 0.4.0 never set it, and report a measurement long after its traffic has ended.
+	// SizesAreCurrent is true if the proxy Pod has checked its Sizes against the current traffic. It is set only while
+	// some proxy Pod reports a measured size. Proxy Pods of release 0.4.0 never set it, and keep reporting a
+	// measurement long after the measured traffic has ended.
 	SizesAreCurrent bool `json:"sizesAreCurrent,omitempty"`
-	// Draining has the open requests and unread hand-overs of the Pods that are being drained, by the key of the drain. Zero
-	// confirms that a Pod gets no more. A Pod that has none now, but could get some, is left out.
+	// Draining counts the in-flight requests and pending KV cache transfers of each Pod that is being drained, keyed by
+	// podreport.DrainKey. Zero confirms that the Pod will get no more requests. A Pod that has no requests but could
+	// still get some is omitted.
 	Draining map[string]int `json:"draining,omitempty"`
-	// Hung are the servers that accept connections, and have failed their check for its replaceAfter. A data plane names
-	// them as ParseServer reads it, and the control plane names their Pods. They are sorted.
+	// Hung is a sorted list of the servers that accept connections, but have failed their health check for its
+	// replaceAfter period. A proxy Pod lists them in the format that ParseServer reads, and the control plane lists
+	// their Pods.
 	Hung []string `json:"hung,omitempty"`
-	// Survey is nil unless the advice asks for one. Add leaves it out.
+	// Survey is the result of a load query. It is nil unless the Advice requested one. The function Add does not sum
+	// it.
 	Survey *Survey `json:"survey,omitempty"`
-	// Evidence is nil unless requests have failed during a rollout. Add leaves it out.
+	// Evidence compares the failures of the new and the old revision. It is nil unless requests have failed during a
+	// rollout. The function Add does not sum it.
 	Evidence *revisionerrors.Evidence `json:"evidence,omitempty"`
 }
 
-// ConcernsPods reports whether the Load has something for the manager.
+// ConcernsPods reports whether the Load contains information about Pods that the manager needs: drains, hung servers, a
+// load query result or rollout evidence.
 func (l *Load) ConcernsPods() bool {
 	return len(l.Draining)+len(l.Hung) > 0 || l.Survey != nil || l.Evidence != nil
 }
 
-// IsZero reports whether there is nothing to report.
+// IsZero reports whether the Load contains nothing to report.
 func (l *Load) IsZero() bool {
 	tellsSizes := l.Sizes != [Roles]Size{} || l.SizesAreCurrent
 	return l.InSequences() == [Roles]Requests{} && !tellsSizes && len(l.Claims) == 0 && !l.ConcernsPods()
 }
 
-// InSequences returns the requests, each counted with the sequences that it starts.
+// InSequences returns the counts for each role, with every request counted once for each sequence that it generates.
 func (l *Load) InSequences() [Roles]Requests {
 	if l.Sequences == [Roles]Requests{} {
 		return l.Requests
@@ -103,7 +114,7 @@ func (l *Load) InSequences() [Roles]Requests {
 	return l.Sequences
 }
 
-// Demand returns the open, waiting and turned away sequences of all roles.
+// Demand returns the total number of open, waiting and TurnedAway sequences across all roles.
 func (l *Load) Demand() (sequences int) {
 	for _, r := range l.InSequences() {
 		sequences += r.Demand()
@@ -111,7 +122,8 @@ func (l *Load) Demand() (sequences int) {
 	return sequences
 }
 
-// SetSequences keeps the sequences if their number differs from that of the Requests. Room in a Lease is scarce.
+// SetSequences sets Sequences only if its demand differs from the demand in Requests for some role, because space in a
+// Lease is limited.
 func (l *Load) SetSequences(sequences [Roles]Requests) {
 	for role, s := range sequences {
 		if s.Demand() != l.Requests[role].Demand() {
@@ -120,10 +132,12 @@ func (l *Load) SetSequences(sequences [Roles]Requests) {
 	}
 }
 
-// Report is the load of a data plane, without what is zero. It sends it by backend, and its Lease has it by model.
+// Report is the load that one proxy Pod observes, with zero entries omitted. It is keyed by backend when the Pod sends
+// it, and by model in the Pod's Lease.
 type Report map[string]Load
 
-// OnlyRequests returns a copy without what could end a drain or replace a server. It is nil for nil.
+// OnlyRequests returns a copy of the Report that contains only request counts, slot claims and server sizes, so that it
+// cannot end a drain or cause a server to be replaced. It returns nil if r is nil.
 func (r Report) OnlyRequests() Report {
 	requests := maps.Clone(r)
 	for name, l := range r {
@@ -132,29 +146,31 @@ func (r Report) OnlyRequests() Report {
 	return requests
 }
 
-// Stored is what the Lease of a data plane has.
+// Stored is the state of a proxy Pod that the control plane stores in the Pod's Lease.
 type Stored struct {
-	// ByModel is nil unless the data plane has reported lately.
+	// ByModel is the proxy Pod's load, keyed by model. It is nil unless the Pod has reported recently.
 	ByModel Report `json:"load,omitzero"`
-	// CanReport says that it has ever done so. Envoy and releases before 0.3.0 never do.
+	// CanReport is true if the proxy Pod has ever sent a Report. Envoy and releases before 0.3.0 never send one.
 	CanReport bool `json:"reportsLoad,omitempty"`
-	// TooLarge says that ByModel is nil because it does not fit into the Lease.
+	// TooLarge is true if ByModel is nil because it did not fit in the Lease.
 	TooLarge bool `json:"loadTooLarge,omitempty"`
-	// StoreFailure says why the data plane cannot use the store of rate limits.
+	// StoreFailure is the reason why the proxy Pod cannot use Valkey for rate limits.
 	StoreFailure valkeyerror.Reason `json:"storeFailure,omitempty"`
-	// UsageStore says how well that store keeps usage.
+	// UsageStore describes how reliably Valkey keeps usage data.
 	UsageStore valkeyerror.Usage `json:"usageStore,omitzero"`
-	// AuditLog is zero if the proxy Pod has no audit log. It is only meaningful with CanReport.
+	// AuditLog is the state of the proxy Pod's audit log, or zero if it has none. It is meaningful only if CanReport is
+	// true.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
 	// Features and the booleans below store the features that the proxy Pod has announced. Access them through package proxyfeature.
 	// Features contains the names of the features that have no boolean.
 	Features []string `json:"features,omitempty"`
-	// Releases up to 0.8 read and write only these booleans. A new feature does not get one.
+	// Each of these booleans records one announced proxy feature. Releases up to 0.8 read and write only these
+	// booleans. New features go in Features instead.
 	SendsKeepAlives      bool `json:"sendsKeepAlives,omitempty"`
 	ChecksAllowedClients bool `json:"checksAllowedClients,omitempty"`
 	ChoosesModels        bool `json:"choosesModels,omitempty"`
 	ChecksUserBudgets    bool `json:"checksUserBudgets,omitempty"`
 	IsolatesCaches       bool `json:"isolatesCaches,omitempty"`
-	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
+	// Awaited is true if the proxy Pod has just connected, and its first Report is not overdue yet.
 	Awaited bool `json:"-"`
 }

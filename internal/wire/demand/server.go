@@ -6,19 +6,21 @@ import (
 	"strings"
 )
 
-// Server identifies a server in the report of a data plane. The control plane finds the Pod by the IP address, and by the port
-// if Pods share the network of a node. A Lease names only that Pod, since the manager drains and replaces nothing smaller.
+// Server identifies a server in a proxy Pod's report. The control plane finds the server's Pod by IP address, and also
+// by port if several Pods use a node's host network. A Lease records only that Pod, because a Pod is the smallest thing
+// that the manager drains or replaces.
 type Server struct {
 	IP   string
 	Port int32
-	// Rank is the data-parallel rank. It is NoRank for a server that stands for all ranks behind its port.
+	// Rank is the data-parallel rank, or NoRank if the Server represents all ranks behind its port.
 	Rank int
 }
 
-// NoRank is a value of Server.Rank.
+// NoRank is the Server.Rank of a server that represents a whole port, and not one data-parallel rank.
 const NoRank = -1
 
-// ParseServer reads IP:PORT or IP:PORT/RANK. It returns the zero Server, which no Pod has, for any other text.
+// ParseServer parses IP:PORT or IP:PORT/RANK. For any other text it returns the zero Server, which does not match any
+// Pod.
 func ParseServer(text string) Server {
 	address, rankText, hasRank := strings.Cut(text, "/")
 	ip, portText, err := net.SplitHostPort(address)

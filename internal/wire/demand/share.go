@@ -6,21 +6,25 @@ import (
 	"time"
 )
 
-// TimeSlice numbers the periods of 10 seconds. If several data planes need the last slot outside the reserve, each has it for one.
+// TimeSlice returns the number of the 10-second period that contains now. If several proxy Pods need the last
+// unreserved slot, the slot rotates among them with each period.
 func TimeSlice(now time.Time) int64 { return now.Unix() / 10 }
 
-// Capacity describes the slots of a backend.
+// Capacity describes the queue slots of a backend's servers. A slot is a server's capacity for one sequence.
 type Capacity struct {
-	// Servers has the IDs of the servers that can take work, in ascending order. An ID is the hash of an address.
+	// Servers lists the IDs of the servers that can accept requests, in ascending order. An ID is a hash of the
+	// server's address.
 	Servers []uint64
-	// PerServer is the number of slots of the largest server. Sizes has that of each of the Servers, or is nil if all are equal.
+	// PerServer is the number of slots on the largest server. Sizes is the number of slots on each of the Servers, or
+	// nil if all servers have PerServer slots.
 	PerServer int
 	Sizes     []int
-	// ReservedPercent of the slots are only for the priorities from ReservedFor.
+	// ReservedPercent is the percentage of slots that are reserved for requests with a priority of at least
+	// ReservedFor.
 	ReservedPercent, ReservedFor int
 }
 
-// Slots returns the number of slots on all servers.
+// Slots returns the total number of slots on all servers.
 func (c *Capacity) Slots() int {
 	if c.Sizes == nil {
 		return c.PerServer * len(c.Servers)
@@ -32,7 +36,7 @@ func (c *Capacity) Slots() int {
 	return slots
 }
 
-// sizes returns the number of slots of each server. The result must not be changed.
+// sizes returns the number of slots on each server. The caller must not modify the result.
 func (c *Capacity) sizes() []int {
 	if c.Sizes == nil {
 		return slices.Repeat([]int{c.PerServer}, len(c.Servers))
@@ -40,17 +44,19 @@ func (c *Capacity) sizes() []int {
 	return c.Sizes
 }
 
-// Unreserved returns how many of a number of slots every priority may use. The reserve is rounded up, but leaves one slot.
+// Unreserved returns how many of the given slots requests of any priority may use. The number of reserved slots is
+// rounded up, but at least one slot stays unreserved.
 func (c *Capacity) Unreserved(slots int) int {
 	return min(slots, max(1, slots*(100-c.ReservedPercent)/100))
 }
 
-// MayUseReserve reports whether a priority may use all slots.
+// MayUseReserve reports whether requests of the given priority may use all slots, including the reserved slots.
 func (c *Capacity) MayUseReserve(priority int) bool {
 	return c.ReservedPercent == 0 || priority >= c.ReservedFor
 }
 
-// MostOnOneServer returns how many slots of a server a priority may use, in all data planes together.
+// MostOnOneServer returns the maximum number of slots on one server that requests of the given priority may use, across
+// all proxy Pods.
 func (c *Capacity) MostOnOneServer(priority int) int {
 	if c.MayUseReserve(priority) {
 		return c.PerServer
@@ -59,21 +65,23 @@ func (c *Capacity) MostOnOneServer(priority int) int {
 	return (c.Unreserved(n*c.PerServer) + n - 1) / n
 }
 
-// Share is how far a data plane may fill the servers when it starts a request of some priority.
+// Share is the set of slots that one proxy Pod may fill when it starts a request of a given priority.
 type Share struct {
-	// Servers has the order of Capacity.Servers.
+	// Servers contains the limits for each server, in the order of Capacity.Servers.
 	Servers []ServerShare
-	// Unreserved limits the slots on all servers together that are held without a right to the reserve.
+	// Unreserved limits the total number of slots, across all servers, that are occupied by requests whose priority is
+	// too low for the reserved slots.
 	Unreserved int
 }
 
-// ServerShare is the part of a Share that is on one server.
+// ServerShare is the number of slots that one proxy Pod may fill on one server.
 type ServerShare struct {
-	// Slots limits all work of the data plane, and Unreserved its work without a right to the reserve.
+	// Slots limits all of the proxy Pod's work on the server. Unreserved limits the work whose priority is too low for
+	// the reserved slots.
 	Slots, Unreserved int
 }
 
-// Slots returns the sum for all servers.
+// Slots returns the total number of slots in the Share across all servers.
 func (s *Share) Slots() (slots int) {
 	for _, server := range s.Servers {
 		slots += server.Slots
@@ -81,7 +89,7 @@ func (s *Share) Slots() (slots int) {
 	return slots
 }
 
-// KeepOneSlot adds a slot to a Share that has none.
+// KeepOneSlot gives the Share one slot on the first server if it has no usable slot on any server.
 func (s *Share) KeepOneSlot(mayUseReserve bool) {
 	for server := range s.Servers {
 		if s.has(server, mayUseReserve) {
@@ -93,8 +101,9 @@ func (s *Share) KeepOneSlot(mayUseReserve bool) {
 	}
 }
 
-// spread returns a Share with the same fraction of each server, rounded up. Each server has a part of the reserve, so that a
-// conversation finds a slot on the server that has its prompt.
+// spread distributes the given number of slots over the servers in proportion to their sizes, rounding up. The reserved
+// slots are spread over all servers too, so that a conversation can find a slot on the server that has cached its
+// prompt.
 func (c *Capacity) spread(slots int) Share {
 	all := c.Slots()
 	if all == 0 {
@@ -107,13 +116,14 @@ func (c *Capacity) spread(slots int) Share {
 	return share
 }
 
-// Share returns the slots that the other data planes leave to a priority of this one. Higher priorities get theirs first.
-// Within a priority, each data plane keeps what it needs of an equal part, and the rest is divided again (max-min fairness).
-// Of 32 slots, a data plane gets 32 beside an idle one, 28 beside one that claims 4, and 16 beside one that claims 1000.
+// Share returns the slots that the other proxy Pods leave for this Pod's requests of the given priority. Higher
+// priorities get their slots first. Within a priority, each Pod keeps what it needs of an equal part, and the remainder
+// is divided again (max-min fairness). For example, out of 32 slots, a Pod gets 32 if the other Pod is idle, 28 if the
+// other Pod claims 4, and 16 if the other Pod claims 1000.
 //
-// The data plane counts as if it claimed all slots for this priority, so it can use its part before anyone has heard of its
-// requests. Until the others have, the engines get more requests than they have slots. That is the better error: such a
-// request waits in the engine, whereas an empty slot wastes a GPU.
+// This Pod is treated as if it claimed all slots for this priority, so it can use its part before the other Pods learn
+// about its requests. Until they do, the engines can get more requests than they have slots. That is the less harmful
+// error: an excess request waits in the engine, whereas an empty slot wastes GPU time.
 func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 	if !a.HasPeers() {
 		return c.spread(shareByRequests(c.Slots(), a.Others))
@@ -123,15 +133,16 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 	d := newDivision(c, a, turn)
 	d.grant(claims)
 	if d.othersWaitAbove(priority) {
-		// Whatever the higher priorities of this data plane leave of its slots, or of an engine's time, is due to the other one.
+		// Another proxy Pod has waiting requests of a higher priority. Any slots or engine time that this Pod's higher
+		// priorities leave unused belong to that Pod.
 		return c.spread(0)
 	}
 	return d.leftByOthers
 }
 
-// FirstChoice returns for each server the slots that no other data plane counts on: those that this data plane has claimed,
-// and an equal part of those that nobody has. Shares overlap while slots are free. If each data plane fills its first choice
-// first, two requests do not meet on one server while another is idle.
+// FirstChoice returns, for each server, the number of slots that no other proxy Pod relies on: the slots that this Pod
+// has claimed, plus an equal part of the unclaimed slots. The Shares of different Pods overlap while slots are free. If
+// each Pod fills its first-choice slots first, two requests do not end up on one server while another server is idle.
 func (a *BackendAdvice) FirstChoice(c *Capacity, turn int64) []int {
 	if !a.HasPeers() {
 		return c.sizes()
@@ -142,10 +153,11 @@ func (a *BackendAdvice) FirstChoice(c *Capacity, turn int64) []int {
 	return d.ownSlots
 }
 
-// shareByRequests is the rule of the releases without claims, which all data planes follow while one of those takes part.
-// It is max-min fairness without priorities. The others count with the least that their smoothed numbers can mean.
+// shareByRequests returns this proxy Pod's number of slots under max-min fairness without priorities, given the request
+// counts of the other Pods. Releases without slot claims use this rule, so all proxy Pods follow it while a Pod of such
+// a release is involved. Because the counts are smoothed, each is taken at the lowest value that it can represent.
 func shareByRequests(slots int, others []int) int {
-	// This keeps a sum of fractions that is just above a whole number from being rounded up.
+	// roundingError keeps a floating-point result that is just above a whole number from being rounded up.
 	const roundingError = 1e-9
 	left := float64(slots)
 	for i, requests := range others {

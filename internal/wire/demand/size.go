@@ -2,50 +2,54 @@ package demand
 
 import "slices"
 
-// Guess is the size of a server of which nothing is known. It is the lower of vLLM's two defaults on GPUs.
+// Guess is the Size that is assumed for a server about which nothing is known. It is the lower of vLLM's two defaults
+// on GPUs.
 var Guess = Size{Slots: 256, Origin: Assumed}
 
-// MaxSlots is the most that a server can have, as for requestsPerServer.
+// MaxSlots is the maximum number of slots that a server can have. It equals the upper limit for requestsPerServer.
 const MaxSlots = 100_000
 
-// Size is how many sequences a server or a replica runs at once. It is zero while nobody has looked.
+// Size is the concurrency limit of a server or a replica: the number of sequences that it can run at once. The zero
+// value means that the size has not been determined yet.
 type Size struct {
 	Slots  int    `json:"slots,omitempty"`
 	Origin Origin `json:"origin,omitempty"`
-	// IsMean says that it stands for servers of different sizes.
+	// IsMean is true if Slots is the mean over servers of different sizes.
 	IsMean bool `json:"mean,omitempty"`
-	// Traffic is what a measured size holds for. Without it, the size holds as far as the use of the cache bears it out: the
-	// cache was the limit, or the data plane is of 0.4.0.
+	// Traffic is the traffic pattern for which a measured size is valid. It is zero if the KV cache was the limiting
+	// factor, or if the proxy Pod runs release 0.4.0. The size is then valid as long as the KV cache usage is
+	// consistent with it.
 	Traffic Traffic `json:"traffic,omitzero"`
 }
 
-// Traffic describes the sequences that a server runs.
+// Traffic characterizes the sequences that a server is running.
 type Traffic struct {
-	// Pace is the tokens that one gets in a second, and Prompt the tokens of prompts that are read for each of these.
+	// Pace is the number of output tokens per second for one sequence. Prompt is the number of prompt tokens that the
+	// server processes per output token.
 	Pace   float64 `json:"pace,omitempty"`
 	Prompt float64 `json:"prompt,omitempty"`
 }
 
-// IsKnown reports whether the Size is more than a guess.
+// IsKnown reports whether the Size is set, and is not merely assumed.
 func (s Size) IsKnown() bool { return s.Slots > 0 && s.Origin != Assumed }
 
-// Part returns the Size of each of the n data-parallel ranks behind a port.
+// Part returns the Size of each of n data-parallel ranks that divide s equally, rounded up.
 func (s Size) Part(n int) Size {
 	s.Slots = (s.Slots + n - 1) / n
 	return s
 }
 
-// Origin says where a Size comes from. Its values are stored in Leases.
+// Origin identifies how a Size was determined. Its values are stored in Leases.
 type Origin string
 
-// The flags that state a size.
+// These origins are the engine flags that specify a size.
 const (
 	VLLMFlag     Origin = "--max-num-seqs"
 	SGLangFlag   Origin = "--max-running-requests"
 	LlamaCppFlag Origin = "--parallel"
 )
 
-// The other origins. Describe explains them.
+// These are the origins other than engine flags. Describe explains each of them.
 const (
 	Assumed     Origin = "assumed"
 	VLLMDefault Origin = "default"
@@ -54,10 +58,11 @@ const (
 	QueueLimit  Origin = "queue"
 )
 
-// IsFlag reports whether the control plane can read the size in a Pod.
+// IsFlag reports whether the origin is an engine flag, which the control plane can read from the Pod spec.
 func (o Origin) IsFlag() bool { return o == VLLMFlag || o == SGLangFlag || o == LlamaCppFlag }
 
-// Describe returns the words that follow a number of slots and a comma in a status.
+// Describe returns a phrase that explains the origin. In a status message, the phrase follows the number of slots and a
+// comma.
 func (o Origin) Describe() string {
 	switch o {
 	case VLLMFlag, SGLangFlag, LlamaCppFlag:
@@ -75,12 +80,13 @@ func (o Origin) Describe() string {
 	}
 }
 
-// rank is higher for an origin that is closer to what the engine really does.
+// rank orders origins by reliability. It is higher for an origin that better reflects the engine's actual behavior.
 func (o Origin) rank() int {
 	return slices.Index([]Origin{Assumed, LlamaCppFlag, SGLangFlag, VLLMFlag, VLLMDefault, Reported, Measured}, o)
 }
 
-// MeanSize returns the Size that stands for several servers. A guess counts only if no size is known.
+// MeanSize returns the mean Size of several servers, with the most reliable of their origins. Assumed sizes count only
+// if no size is known.
 func MeanSize(servers []Size) Size {
 	var mean Size
 	sum, known := 0, 0
@@ -100,7 +106,8 @@ func MeanSize(servers []Size) Size {
 	return mean
 }
 
-// BetterSize chooses between two accounts of the same servers: the better informed one, and else the smaller one.
+// BetterSize chooses between two estimates for the same servers. It returns the Size with the more reliable origin, or
+// the smaller Size if the origins are the same.
 func BetterSize(a, b Size) Size {
 	isSmallerPeer := b.Origin == a.Origin && b.Slots < a.Slots
 	if isSmallerPeer || b.Origin.rank() > a.Origin.rank() {
@@ -109,18 +116,19 @@ func BetterSize(a, b Size) Size {
 	return a
 }
 
-// sizePatience is for how many samples a measured size must be slightly wrong before it is corrected.
+// sizeCorrectionSamples is the number of consecutive samples for which a measured size must be slightly wrong before it
+// is corrected.
 const sizePatience = 60
 
-// SizeSmoother hides the small ups and downs of a measured Size, each of which would be written to a Lease and to two
+// SizeSmoother suppresses small fluctuations in a measured Size, because every change is written to a Lease and to two
 // statuses. The zero value is ready for use.
 type SizeSmoother struct {
 	reported Size
-	// wrongFor counts the samples in a row that differed from reported by more than a tenth.
+	// wrongFor counts the consecutive samples that differed from reported by more than a tenth.
 	wrongFor int
 }
 
-// Add takes the next sample, and returns what to report.
+// Add records the next sample, and returns the Size to report.
 func (s *SizeSmoother) Add(sample Size) Size {
 	low, high := min(sample.Slots, s.reported.Slots), max(sample.Slots, s.reported.Slots)
 	s.wrongFor++

@@ -5,28 +5,33 @@ import (
 	"slices"
 )
 
-// A report has at most this many claims for any server, and as many for a single server.
+// maxClaims limits the slot claims in a report. A report has at most this many claims that any server can satisfy, and
+// this many claims that are tied to a specific server.
 const maxClaims = 8
 
-// Claim is a number of slots that the requests of one priority hold or wait for, in one data plane.
+// Claim is the number of queue slots that one proxy Pod's requests of one priority occupy or are waiting for.
 type Claim struct {
 	Priority int `json:"priority,omitempty"`
 	Slots    int `json:"slots"`
-	// Server is 0 if any server will do. Otherwise it is the hash of the address of a server that has not answered for
-	// unusually long. The requests that are stuck there have no use for the slots of other servers.
+	// Server is 0 if any server can satisfy the claim. Otherwise it is the hashed address of a server that has not
+	// responded for an unusually long time. Requests that are stuck on that server cannot use the slots of other
+	// servers.
 	Server uint64 `json:"server,omitempty,string"`
-	// Fillable is 0 unless requests wait because the servers have enough prompts to read. Then it is how many of the Slots the
-	// requests can fill meanwhile. Releases before 0.6.0 neither send it nor pass it on, and divide the slots without it.
+	// Fillable is how many of the Slots the requests can fill while some of them wait because the servers already have
+	// enough prompts to process. It is 0 if no request waits for that reason. Releases before 0.6.0 neither send nor
+	// forward it, and divide the slots without it.
 	Fillable int `json:"fillable,omitempty"`
 }
 
-// WaitsForPrompts reports whether requests of the claim wait because the servers have enough prompts to read.
+// WaitsForPrompts reports whether some of the claim's requests are waiting because the servers already have enough
+// prompts to process.
 func (c Claim) WaitsForPrompts() bool { return c.Fillable > 0 }
 
-// Backlog returns how many of the slots are for such requests.
+// Backlog returns how many of the claimed slots are for requests that are waiting because the servers already have
+// enough prompts to process.
 func (c Claim) Backlog() int { return c.Slots - c.usable() }
 
-// usable returns how many of the slots the requests would fill if they got them now.
+// usable returns how many of the claimed slots the requests could fill immediately.
 func (c Claim) usable() int { return min(c.Slots, cmp.Or(c.Fillable, c.Slots)) }
 
 func (c *Claim) add(other Claim) {
@@ -36,10 +41,11 @@ func (c *Claim) add(other Claim) {
 	c.Slots += other.Slots
 }
 
-// MergeSlotClaims returns a short, sorted list with the same number of slots. It is nil only for nil.
+// MergeSlotClaims condenses claims into a short, sorted list with the same total number of slots. It returns nil only
+// if claims is nil.
 //
-// If there are too many claims for single servers, the last ones become claims for any server. If there are too many
-// priorities, the lowest ones count as the very lowest.
+// If too many claims are tied to specific servers, the last ones become claims for any server. If there are too many
+// priorities, the lowest priorities are merged into the lowest one.
 func MergeSlotClaims(claims []Claim) []Claim {
 	claims = addEqualClaims(slices.Clone(claims))
 	forOneServer := 0
@@ -65,7 +71,8 @@ func MergeSlotClaims(claims []Claim) []Claim {
 	return addEqualClaims(claims)
 }
 
-// addEqualClaims leaves one claim for each priority and server, with the highest priority first. It reuses the list.
+// addEqualClaims sums the claims that have the same priority and server, and sorts the result with the highest priority
+// first. It overwrites its argument.
 func addEqualClaims(claims []Claim) []Claim {
 	order := func(a, b Claim) int {
 		return cmp.Or(cmp.Compare(b.Priority, a.Priority), cmp.Compare(a.Server, b.Server))

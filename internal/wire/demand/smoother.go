@@ -3,32 +3,35 @@ package demand
 import "math"
 
 const (
-	// patience is how many Intervals a level waits for a difference that is as large as the noise.
+	// detectionIntervals is the number of Intervals after which a level adopts a new value, if the samples exceed its
+	// tolerance by as much as the expected noise.
 	patience = 4
-	// constantSamples is how many samples with the same whole number make it exact.
+	// constantSamples is the number of consecutive samples near the same whole number after which a level adopts that
+	// number, however small the change.
 	constantSamples = 15
-	// rateSamples is about how many samples the rate of finished requests remembers.
+	// rateSamples is the approximate number of samples over which the rate of finished requests is averaged.
 	rateSamples = 10
 )
 
-// Sample is what happened to the requests of a role in one Interval.
+// Sample contains the unsmoothed request measurements for one role during one Interval.
 type Sample struct {
-	// Open and Waiting are means over time, and Finished is a rate: requests in a second.
+	// Open and Waiting are time-averaged request counts. Finished is a rate in requests per second.
 	Open, Waiting, Finished float64
-	// TurnedAway and Seconds are as in Requests.
+	// TurnedAway and Seconds have the same meaning as the fields of Requests with these names.
 	TurnedAway, Seconds float64
 }
 
-// Smoother turns samples, which change all the time, into Requests that change rarely: each change is a write to the API
-// server. The zero value is ready for use.
+// Smoother converts constantly changing samples into Requests values that rarely change, because every change causes a
+// write to the API server. The zero value is ready for use.
 type Smoother struct {
 	open, waiting, turnedAway level
 	finished                  float64
-	// levels are those of the last report, which changes only with them.
+	// levels contains the smoothed counts on which reported is based. reported is updated only when these counts
+	// change.
 	levels, reported Requests
 }
 
-// Add takes the next Sample, and returns what to report.
+// Add records the next Sample, and returns the Requests to report.
 func (s *Smoother) Add(sample Sample) Requests {
 	s.finished += (sample.Finished - s.finished) / rateSamples
 	levels := Requests{Open: s.open.add(sample.Open), Waiting: s.waiting.add(sample.Waiting), TurnedAway: s.turnedAway.add(sample.TurnedAway)}
@@ -45,23 +48,24 @@ func (s *Smoother) Add(sample Sample) Requests {
 	return s.reported
 }
 
-// level adds up how far its samples are beyond a tolerance, and follows them when that sum is more than chance explains (a
-// CUSUM test). So it follows a step from 24 to 96 with the first sample, and one from 24 to 30 with the sixth. A number
-// that stays constant is no chance, so it follows that however small the difference is.
+// level smooths one count with a CUSUM test. It accumulates how far the samples deviate beyond a tolerance, and adopts
+// the latest sample when that sum is more than chance can explain. For example, it follows a step from 24 to 96 at the
+// first sample, and a step from 24 to 30 at the sixth. A value that stays constant is not noise, so level adopts it
+// however small the difference is.
 type level struct {
 	value int
-	// above and below are the sums for both directions.
+	// above and below are the accumulated upward and downward deviations.
 	above, below float64
-	// same is the number of samples in a row that were close to the whole number constant.
+	// same is the number of consecutive samples that were close to the whole number in constant.
 	constant, same int
 }
 
-// tolerance is how far the truth can stay from the value of a level.
+// tolerance returns how far the true count can stay from a level's value without causing an update.
 func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 
 func (s *level) add(sample float64) int {
-	// The number of requests of independent clients varies by its square root. For a long backlog that is far less than the
-	// tolerance, and the autoscaler must see soon whether such a backlog grows or shrinks.
+	// The number of requests from independent clients varies by about its square root. For a long backlog, that is far
+	// less than the tolerance, and the autoscaler must quickly see whether such a backlog is growing or shrinking.
 	noise := math.Sqrt(float64(max(1, s.value)))
 	difference, slack := sample-float64(s.value), min(noise, tolerance(s.value))
 	s.above, s.below = max(0, s.above+difference-slack), max(0, s.below-difference-slack)
@@ -75,24 +79,26 @@ func (s *level) add(sample float64) int {
 	return s.value
 }
 
-// SlotClaimSmoother is a Smoother for the slots of a Claim. The zero value is ready for use.
+// SlotClaimSmoother smooths the number of slots in a Claim, so that the Claim rarely changes. The zero value is ready
+// for use.
 type SlotClaimSmoother struct {
 	level      level
 	lastSample float64
 }
 
-// Add takes the mean number of slots in the last Interval, and returns how many to claim.
+// Add records the mean number of slots that were needed in the last Interval, and returns how many slots to claim.
 //
-// While slots are scarce, each one that is claimed in vain stays empty although requests wait. Then the claim also follows
-// a small change as soon as two samples show it, and is rounded down.
+// While slots are scarce, every slot that is claimed needlessly stays empty although requests are waiting. In that case
+// the claim also follows a small change as soon as two samples show it, and is rounded down.
 func (s *SlotClaimSmoother) Add(sample float64, scarce bool) int {
-	// A client that sends one request after another leaves short gaps, and still needs a whole slot.
+	// A client that sends requests one after another leaves short gaps between them, but still needs a whole slot.
 	const gaps = 0.2
 	low, high := min(sample, s.lastSample), max(sample, s.lastSample)
 	s.lastSample = sample
 	claimed := float64(s.level.add(sample))
 	if high == 0 {
-		// Otherwise a small claim would outlast its requests by many seconds, and hold up a flood in another data plane.
+		// Drop the claim after two empty samples. Otherwise a small claim would outlast its requests by many seconds,
+		// and slow down a burst of requests in another proxy Pod.
 		s.level = level{}
 		return 0
 	}

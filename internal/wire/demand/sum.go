@@ -7,35 +7,38 @@ import (
 	"slices"
 )
 
-// Plane is a running data plane of a Gateway that routes to a model.
+// Plane is a running proxy Pod of a Gateway that routes to a model, with the Pod's load report.
 type Plane struct {
-	// Name is NAMESPACE/POD.
+	// Name identifies the proxy Pod as NAMESPACE/POD.
 	Name string
-	// Report is by model.
+	// Report is the proxy Pod's load, keyed by model.
 	Report Report
-	// Missing says why the Report is nil or may be old, as in "is not connected". Then only its requests count.
+	// Missing explains why the Report is nil or may be stale, for example "is not connected". If it is set, only the
+	// requests in the Report count.
 	Missing string
-	// CanReport is as in Stored.
+	// CanReport is true if the proxy Pod has ever sent a Report. See Stored.CanReport.
 	CanReport bool
 }
 
-// Total is the load of a model in all data planes. Its Draining has a zero, and its Hung a Pod, only if all of them say so.
+// Total is a model's load, summed over all proxy Pods. Draining contains a zero count, and Hung contains a Pod, only if
+// all proxy Pods agree.
 type Total struct {
 	Load
-	// Missing says whose requests are not counted; it is empty if the Total is complete. Nothing may be taken away from a
-	// model because of an incomplete one.
+	// Missing explains which proxy Pod's requests are not counted. It is empty if the Total is complete. An incomplete
+	// Total must never be used to take capacity away from a model.
 	Missing string
-	// ReplicaSizes has the size of a replica of each role by the role's name, and under "" that of a replica of the model.
+	// ReplicaSizes maps each role's name to the concurrency limit of one replica of that role. The key "" has the limit
+	// of one replica of the whole model.
 	ReplicaSizes map[string]Size
 }
 
-// Source knows the load of models.
+// Source provides the current load of models.
 type Source interface {
-	// Total returns that of the model with this Key.
+	// Total returns the load of the model with the given key, summed over all proxy Pods.
 	Total(ctx context.Context, model string) (Total, error)
 }
 
-// Sum returns the Total of a model.
+// Sum adds up a model's load from the reports of all proxy Pods.
 func Sum(planes []Plane, model string) Total {
 	if len(planes) == 0 {
 		return Total{Missing: "no proxy Pod is running"}
@@ -61,7 +64,8 @@ func Sum(planes []Plane, model string) Total {
 	return total
 }
 
-// Add returns the sum of loads. A drain has ended only if it has in all of them; a server hangs if it does in one.
+// Add returns the sum of several loads. A drain counts as finished only if it has finished in all of the loads. A
+// server counts as hung if it is hung in any of them.
 func Add(loads []Load) Load {
 	sum := Load{SizesAreCurrent: slices.ContainsFunc(loads, func(l Load) bool { return l.SizesAreCurrent })}
 	var sequences [Roles]Requests

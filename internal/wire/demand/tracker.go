@@ -2,44 +2,49 @@ package demand
 
 import "time"
 
-// LoadTime is how long a model without servers stays awake without further requests. Its idle time begins when it serves.
+// LoadTime is how long a model that has no servers yet stays scaled up without further requests, so that it has time to
+// load. Its idle time starts when it begins serving.
 const LoadTime = 30 * time.Minute
 
-// DivertedDemandTime is how long a request that another model has answered goes on asking for a turn, unless holdSeconds is more.
+// DivertedDemandTime is how long a request that another model served instead keeps counting as demand to swap in the
+// requested model. If holdSeconds is longer, holdSeconds applies.
 const DivertedDemandTime = time.Minute
 
-// Tracker finds what one data plane reports of a model that can sleep. It has no clock and no lock.
+// Tracker computes the Status that one proxy Pod reports for a model that can scale to zero. Callers pass in the
+// current time. A Tracker is not safe for concurrent use.
 type Tracker struct {
 	settings Settings
-	// isReady says that the model has a server that is not terminating.
+	// isReady is true if the model has a server that is not terminating.
 	isReady bool
 	open    int
-	// since is when the idle time began. While hasServed is false, it is when the LoadTime began.
+	// since is when the model's idle time began. While hasServed is false, it is when the LoadTime period began.
 	since     time.Time
 	hasServed bool
-	// wishEnds is when the last diverted request stops asking for a turn.
+	// divertedUntil is when the last diverted request stops counting as demand to swap the model in.
 	wishEnds time.Time
 	status   Status
 }
 
-// Status is what a data plane reports of a model that can sleep.
+// Status is the activity that a proxy Pod reports for a model that can scale to zero.
 type Status struct {
 	// State is Active, Unknown or Idle.
 	State string
-	// Use is empty without yieldSeconds. Since is the argument for Use.Since.
+	// Use is the model's activity for model swapping, and is empty if the model has no yieldSeconds. Since is the time
+	// to pass to Use.Since.
 	Use   Use
 	Since time.Time
 }
 
-// NewTracker returns a Tracker that has seen no request. Call Configure next.
+// NewTracker returns a Tracker that has not seen any request. Call Configure before using it.
 func NewTracker(now time.Time) *Tracker {
 	return &Tracker{since: now, status: Status{State: Unknown}}
 }
 
-// Status returns what the last Review has found.
+// Status returns the status that the last call of Review computed.
 func (t *Tracker) Status() Status { return t.status }
 
-// Configure follows a change of the settings, or of whether the model has a server that is not terminating.
+// Configure updates the Tracker when the settings or isReady change. isReady is true if the model has a server that is
+// not terminating.
 func (t *Tracker) Configure(s Settings, isReady bool, now time.Time) {
 	t.settings, t.isReady = s, isReady
 	if t.serves() && !t.hasServed {
@@ -51,14 +56,14 @@ func (t *Tracker) Configure(s Settings, isReady bool, now time.Time) {
 	t.Review(now)
 }
 
-// Begin counts a request as open.
+// Begin records the start of a request, and marks the model as Active.
 func (t *Tracker) Begin(now time.Time) {
 	t.open++
 	t.status.State = Active
 	t.Review(now)
 }
 
-// End begins the idle time, unless other requests are open.
+// End records the end of a request. If no other request is open, the model's idle time starts.
 func (t *Tracker) End(now time.Time) {
 	t.open--
 	if t.open == 0 {
@@ -67,8 +72,8 @@ func (t *Tracker) End(now time.Time) {
 	}
 }
 
-// Divert is End for a request that goes to the model's fallback, or to another model of its alias. A request that is answered
-// there at once still needs Begin.
+// Divert records the end of a request that goes to the model's fallback, or to another model that shares its alias.
+// Call it instead of End. Begin must be called first, even if the request is diverted immediately.
 func (t *Tracker) Divert(now time.Time) {
 	if !t.serves() {
 		t.wishEnds = now.Add(max(DivertedDemandTime, t.settings.Hold))
@@ -76,7 +81,7 @@ func (t *Tracker) Divert(now time.Time) {
 	t.End(now)
 }
 
-// Review brings the Status up to date.
+// Review recomputes the Status for the current time.
 func (t *Tracker) Review(now time.Time) {
 	if t.open == 0 && !now.Before(t.idleAt(t.settings.Idle)) {
 		t.status.State = Idle
@@ -89,7 +94,8 @@ func (t *Tracker) Review(now time.Time) {
 	t.status.Use = use
 }
 
-// NextReview returns how long the Status stays as it is without an event, or 0 if only an event can change it.
+// NextReview returns the time until the Status can change without an event, such as a request, or 0 if only an event
+// can change it.
 func (t *Tracker) NextReview(now time.Time) (wait time.Duration) {
 	if t.open > 0 {
 		return 0
@@ -102,7 +108,8 @@ func (t *Tracker) NextReview(now time.Time) (wait time.Duration) {
 	return wait
 }
 
-// idleAt returns when the model will have been idle for some time.
+// idleAt returns the time at which the model will have been idle for the given duration. A model that is not serving
+// yet gets at least LoadTime.
 func (t *Tracker) idleAt(idle time.Duration) time.Time {
 	if t.hasServed {
 		return t.since.Add(idle)

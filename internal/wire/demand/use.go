@@ -5,34 +5,36 @@ import (
 	"time"
 )
 
-// Use is what a data plane reports, beside its state, for a model with yieldSeconds. Data planes of earlier releases report
-// no Use. Its values are stored in Leases.
+// Use describes how a model with yieldSeconds is being used, so that the control plane can decide on model swaps. A
+// proxy Pod reports it in addition to the model's state, except in earlier releases. Its values are stored in Leases.
 type Use string
 
-// The values of a Use.
+// These are the values of Use.
 const (
-	// Wanted: requests are open, and the model has no server for them.
+	// Wanted means that the model has open requests, but no server for them.
 	Wanted Use = "Wanted"
-	// Diverted: no request is open, but the model's fallback or a model of its alias has lately answered in its place.
+	// Diverted means that no request is open, but a recent request was served by the model's fallback or by another
+	// model that shares its alias.
 	Diverted Use = "Wished"
-	// Busy: the model has servers, and has had a request within yieldSeconds.
+	// Busy means that the model has servers, and has had a request within yieldSeconds.
 	Busy Use = "Busy"
-	// Quiet: the model has neither requests nor servers, and may be loading.
+	// Quiet means that the model has neither requests nor servers. It may be loading.
 	Quiet Use = "Quiet"
-	// Spare: the model has had no request for yieldSeconds.
+	// Spare means that the model has had no request for yieldSeconds.
 	Spare Use = "Spare"
-	// Released: the model is Spare, and the data plane holds its new requests. So its servers can stop without cutting one.
+	// Released means that the model has had no request for yieldSeconds, and that the proxy Pod buffers any new
+	// requests. The model's servers can therefore stop without interrupting a request.
 	Released Use = "Released"
 )
 
-// NeedsServer reports whether the model lacks a server for its requests.
+// NeedsServer reports whether the model has demand, but no server to serve it.
 func (u Use) NeedsServer() bool { return u == Wanted || u == Diverted }
 
-// UseKey returns the key of a model's Use among the states that a data plane reports.
+// UseKey returns the key under which a proxy Pod reports a model's Use, in the same map as the states of models.
 func UseKey(model string) string { return "use:" + model }
 
-// Since returns the text of a Use in a report. The time is when requests began to wait, or when the last one ended. It is
-// zero for a Use that has no such time.
+// Since formats a Use and its time for a report. t is when requests began to wait, or when the last request ended. If t
+// is zero, because the Use has no such time, it is omitted.
 func (u Use) Since(t time.Time) string {
 	if t.IsZero() {
 		return string(u)
@@ -40,9 +42,9 @@ func (u Use) Since(t time.Time) string {
 	return string(u) + " " + t.UTC().Format(time.RFC3339Nano)
 }
 
-// ParseUse reads what Since returns.
+// ParseUse parses the text that Use.Since returns.
 func ParseUse(text string) (Use, time.Time) {
 	use, since, _ := strings.Cut(text, " ")
-	t, _ := time.Parse(time.RFC3339Nano, since) // Without a time, it is zero.
+	t, _ := time.Parse(time.RFC3339Nano, since) // If the text has no time, t is zero.
 	return Use(use), t
 }

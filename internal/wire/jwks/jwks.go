@@ -1,5 +1,5 @@
-// Package jwks has what the two planes exchange about the public keys of OpenID Connect issuers: the keys themselves, and
-// the call by which a data plane asks for new ones.
+// Package jwks defines what the control plane and the proxy Pods exchange about the public keys of OpenID Connect
+// issuers: the key sets themselves, and the gRPC call with which a proxy Pod asks for a refresh.
 package jwks
 
 import (
@@ -16,22 +16,23 @@ import (
 )
 
 const (
-	// These bound the work that one token can cause, and the size of a configuration.
+	// These limits bound the work that verifying one token can cause, and the size of the proxy's configuration.
 	maxKeys, maxIDLength, maxRSABits = 100, 256, 8192
-	// minRSABits is what RFC 7518 demands.
+	// minRSABits is the minimum RSA key size that RFC 7518 requires.
 	minRSABits = 2048
 )
 
-// Algorithms are those that tokens may be signed with. All are asymmetric: with any other, a public key would serve as a secret.
+// Algorithms lists the accepted token signature algorithms. They are all asymmetric, because with a symmetric
+// algorithm, a public key could be used as the signing secret.
 var Algorithms = []jose.SignatureAlgorithm{
 	jose.RS256, jose.RS384, jose.RS512, jose.PS256, jose.PS384, jose.PS512, jose.ES256, jose.ES384, jose.ES512, jose.EdDSA,
 }
 
-// Set has the keys with which an issuer signs, sorted by ID.
+// Set contains the public keys that verify an issuer's tokens, sorted by key ID.
 type Set []jose.JSONWebKey
 
-// publicKey has the members that verification needs. The others are not even read, so that a certificate or a thumbprint
-// in an unusual form cannot make a key invalid.
+// publicKey contains the fields of a JSON Web Key that verification needs. The other fields are not parsed, so that a
+// certificate or a thumbprint in an unusual format cannot invalidate the key.
 type publicKey struct {
 	Type      string `json:"kty"`
 	ID        string `json:"kid,omitempty"`
@@ -44,7 +45,7 @@ type publicKey struct {
 	Y         string `json:"y,omitempty"`
 }
 
-// Parse reads a JSON Web Key Set. It leaves out the keys that cannot verify a token, such as those for encryption.
+// Parse parses a JSON Web Key Set. It omits the keys that cannot verify a token, such as encryption keys.
 func Parse(document []byte) (Set, error) {
 	var listed struct {
 		Keys []json.RawMessage `json:"keys"`
@@ -64,7 +65,7 @@ func Parse(document []byte) (Set, error) {
 	if len(set) == 0 {
 		return nil, fmt.Errorf("it has no signing key of type RSA (%d to %d bits), ECDSA or Ed25519", minRSABits, maxRSABits)
 	}
-	// Some issuers list their keys in another order each time, which must not count as a change.
+	// Some issuers list their keys in a different order each time, which must not count as a change.
 	slices.SortStableFunc(set, func(a, b jose.JSONWebKey) int { return cmp.Compare(a.KeyID, b.KeyID) })
 	return set, nil
 }
@@ -75,9 +76,9 @@ func parseKey(text []byte) (key jose.JSONWebKey, ok bool) {
 		return key, false
 	}
 	isForSignatures := members.Use == "" || members.Use == "sig"
-	// Entra ID names no algorithm.
+	// The algorithm can be empty, because Entra ID does not specify one.
 	hasOurAlgorithm := members.Algorithm == "" || slices.Contains(Algorithms, jose.SignatureAlgorithm(members.Algorithm))
-	text, _ = json.Marshal(members) // They are strings.
+	text, _ = json.Marshal(members) // Encoding strings cannot fail.
 	if !isForSignatures || !hasOurAlgorithm || len(members.ID) > maxIDLength || key.UnmarshalJSON(text) != nil {
 		return key, false
 	}
@@ -90,13 +91,13 @@ func parseKey(text []byte) (key jose.JSONWebKey, ok bool) {
 	return key, false
 }
 
-// String returns the form that Parse reads.
+// String returns the keys as a JSON Web Key Set, which Parse can read.
 func (s Set) String() string {
-	text, _ := json.Marshal(jose.JSONWebKeySet{Keys: s}) // Parse has kept only keys that can be written.
+	text, _ := json.Marshal(jose.JSONWebKeySet{Keys: s}) // Parse keeps only keys that can be encoded.
 	return string(text)
 }
 
-// IDs returns those of the keys.
+// IDs returns the ID of each key in the set.
 func (s Set) IDs() []string {
 	ids := make([]string, len(s))
 	for i := range s {
@@ -105,7 +106,7 @@ func (s Set) IDs() []string {
 	return ids
 }
 
-// For returns the keys that may have signed a token with a key ID. Without an ID, that is any key.
+// For returns the keys that may have signed a token with the given key ID. If id is empty, it returns all keys.
 func (s Set) For(id string) Set {
 	if id == "" {
 		return s

@@ -16,24 +16,27 @@ const (
 	method  = "Refresh"
 )
 
-// Request is what a data plane sends when a token names a key that it does not have.
+// Request asks the control plane to refetch a key set. A proxy Pod sends it when a token refers to a key that the Pod
+// does not have.
 type Request struct {
-	// Node is the same as in ADS: NAMESPACE/GATEWAY/POD.
+	// Node is the proxy Pod's xDS node ID, as in ADS: NAMESPACE/GATEWAY/POD.
 	Node     string `json:"node"`
 	KeySetID string `json:"keySetID"`
 }
 
-// Answer says which keys are worth waiting for. The keys themselves arrive with the configuration.
+// Answer is the control plane's response to a Request. It tells the proxy Pod which keys to expect. The keys themselves
+// arrive with the Pod's configuration.
 type Answer struct {
-	// KeyIDs are those that the control plane has after the latest fetch.
+	// KeyIDs lists the IDs of the keys that the control plane has after its latest fetch.
 	KeyIDs []string `json:"keyIDs"`
-	// NextFetch is the time until a Request causes another fetch.
+	// NextFetch is how long it will be until a Request can trigger another fetch.
 	NextFetch time.Duration `json:"nextFetch"`
 }
 
-// Refresh sends a Request. If the connection is being replaced, it waits for the next one until ctx ends.
+// Refresh asks the control plane to refetch a key set. If the connection is being replaced, Refresh waits for the new
+// connection until ctx is done.
 func Refresh(ctx context.Context, connection grpc.ClientConnInterface, r Request) (Answer, error) {
-	text, _ := json.Marshal(r) // They are strings.
+	text, _ := json.Marshal(r) // Encoding strings cannot fail.
 	var reply wrapperspb.BytesValue
 	if err := connection.Invoke(ctx, "/"+service+"/"+method, wrapperspb.Bytes(text), &reply, grpc.WaitForReady(true)); err != nil {
 		return Answer{}, err
@@ -43,7 +46,7 @@ func Refresh(ctx context.Context, connection grpc.ClientConnInterface, r Request
 	return answer, err
 }
 
-// Register adds the service to a gRPC server.
+// Register adds the key refresh service to a gRPC server, which calls handle for each Request.
 func Register(server grpc.ServiceRegistrar, handle func(context.Context, Request) (Answer, error)) {
 	handler := func(_ any, ctx context.Context, decode func(any) error, _ grpc.UnaryServerInterceptor) (any, error) { //nolint:revive // gRPC fixes the order.
 		var text wrapperspb.BytesValue

@@ -1,18 +1,20 @@
-// Package modelrenames decides which servers get a request, and under which name, while the revisions of a model differ in their names.
+// Package modelrenames decides which servers can get a request, and under which model name, while the revisions of a
+// model serve different names.
 //
-// Say that a rollout renames the model from "first" to "second" and adds the adapter "sql":
+// Suppose that a rollout renames the model from "first" to "second" and adds the adapter "sql":
 //
-//	a request for                    an old server       a new server
-//	first                            gets it             is avoided
-//	second, sql                      is avoided          gets it
-//	an alias of first or second      gets it as first    gets it as second
-//	an alias of sql                  is avoided          gets it as sql
-//	a name that no revision has      answers with 404    answers with 404
+//	a request for                  an old server       a new server
+//	first                          gets it             is avoided
+//	second, sql                    is avoided          gets it
+//	an alias of first or second    gets it as first    gets it as second
+//	an alias of sql                is avoided          gets it as sql
+//	a name that no revision has    responds with 404   responds with 404
 //
-// If an alias stood for an adapter before the rollout, an old server gets it as that adapter.
+// If an alias resolved to an adapter before the rollout, an old server gets requests for the alias under that adapter's
+// name.
 //
-// Some servers may have more names than their flags list. Such a server gets a name that another revision lists only while no
-// server that is known to have the name is ready.
+// Some servers may serve more names than their flags list. Such a server gets a request for a name that only other
+// revisions list, but only while no server that is known to serve the name is ready.
 package modelrenames
 
 import (
@@ -21,50 +23,54 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// Name is the model that a request asks for. It is zero if that is not known.
+// Name is the model name that a request asks for. It is zero if the name is unknown.
 type Name struct {
-	// Model is the name of the client, or what its Alias stands for.
+	// Model is the name that the client sent or, if the client used an alias, the name to which the alias resolves.
 	Model string
-	// Alias is empty unless the client has used one. Then Written is the name that the request has in its place. It is not the
-	// Model if the alias has got another meaning while the request waited.
+	// Alias is the alias that the client used, or empty. Written is the name that has replaced the alias in the
+	// request. Written differs from Model if the alias's target changed while the request was waiting.
 	Alias, Written string
 }
 
-// Subset is the servers that can answer a request. A nil Subset has all.
+// Subset is the set of a backend's servers that can serve a request. A nil Subset contains all servers.
 type Subset struct {
 	avoided map[string]bool
-	// Ready says that the request can be answered without a server that is terminating.
+	// Ready is true if the Subset can serve the request without using a terminating server.
 	Ready bool
 }
 
 // Has reports whether the server at an address can get the request.
 func (s *Subset) Has(address string) bool { return s == nil || !s.avoided[address] }
 
-// OfRoles returns the settings of prefill and decode with only the servers of the Subset.
+// OfRoles returns a copy of the prefill and decode settings that lists only the servers in the Subset.
 func (s *Subset) OfRoles(roles *balancing.PrefillDecode) *balancing.PrefillDecode {
 	left := *roles
 	left.Servers = slices.DeleteFunc(slices.Clone(roles.Servers), func(server balancing.Server) bool { return !s.Has(server.Address) })
 	return &left
 }
 
-// Directory has the names of the servers of one version of a cluster. It is nil while all servers are alike.
+// Directory records which model names each server accepts, for one version of a backend cluster. It is nil while all
+// servers accept the same names.
 type Directory struct {
 	revisions []balancing.Revision
 	byAddress map[string]*balancing.Revision
-	// listed has the names that some revision lists, and unlisted stands for all others.
+	// listed has an entry for each name that some revision lists. unlisted is the entry for all other names.
 	listed   map[string]entry
 	unlisted entry
 }
 
-// entry is what holds for one name.
+// entry describes which servers can get the requests for one model name.
 type entry struct {
-	// servers get the name itself, and forAlias an alias of it.
+	// servers can get requests that use the name directly, and forAlias can get requests for an alias that resolves to
+	// the name.
 	servers, forAlias *Subset
-	// isModel says that the name is that of the model itself, so that any other name of the model means the same.
+	// isModel is true if the name refers to the base model and not to an adapter, so that any other name of the base
+	// model is equivalent.
 	isModel bool
 }
 
-// OfBackend returns the Directory of a backend. ready has the addresses of its servers that are not terminating.
+// OfBackend returns the Directory for a backend. ready lists the addresses of the backend's servers that are not
+// terminating.
 func OfBackend(settings *balancing.Settings, ready []string) *Directory {
 	return New(settings.Names, func(s *Subset) bool {
 		if settings.PrefillDecode != nil {
@@ -74,7 +80,8 @@ func OfBackend(settings *balancing.Settings, ready []string) *Directory {
 	})
 }
 
-// New returns nil for nil. isReady computes Subset.Ready.
+// New builds a Directory from the names that each revision serves. It returns nil if names is nil. isReady computes the
+// Ready field of each Subset.
 func New(names *balancing.Names, isReady func(*Subset) bool) *Directory {
 	if names == nil {
 		return nil
@@ -107,13 +114,15 @@ func (d *Directory) newEntry(name string, isReady func(*Subset) bool) entry {
 	}
 	return entry{
 		servers: knownFirst(func(*balancing.Revision) bool { return true }),
-		// An alias of the model itself avoids no server, because each gets its own name.
+		// An alias of the base model can go to any server, because each server gets the request under its own name for
+		// the model.
 		forAlias: knownFirst(func(r *balancing.Revision) bool { return isAdapter && r.StandIns[name] == "" }),
 		isModel:  !isAdapter,
 	}
 }
 
-// without returns the servers that are left without some revisions.
+// without returns the Subset that excludes the servers of the revisions that isAvoided selects. It returns nil if no
+// server is excluded.
 func (d *Directory) without(isAvoided func(*balancing.Revision) bool, isReady func(*Subset) bool) *Subset {
 	s := &Subset{avoided: map[string]bool{}}
 	for i := range d.revisions {
@@ -142,7 +151,8 @@ func mayRefuse(r *balancing.Revision, name string) bool {
 	return (r.Others == balancing.RefusesOthers || r.Others == balancing.MayHaveOthers) && !lists(r, name)
 }
 
-// Servers returns those that can answer a request. Requests for one name get the same pointer.
+// Servers returns the servers that can serve a request for the name, or nil if all servers can. Calls for the same name
+// return the same pointer.
 func (d *Directory) Servers(n Name) *Subset {
 	if d == nil || n.Model == "" {
 		return nil
@@ -157,8 +167,8 @@ func (d *Directory) Servers(n Name) *Subset {
 	return e.servers
 }
 
-// Restriction returns the Model if a revision lists it, and only some servers can answer the request. Otherwise it returns "",
-// so that clients cannot make up further results.
+// Restriction returns n.Model if a revision lists that name, and only some servers can serve the request. Otherwise it
+// returns "", so that clients cannot create an unbounded number of distinct results by inventing names.
 func (d *Directory) Restriction(n Name) string {
 	if d.Servers(n) == nil {
 		return ""
@@ -169,8 +179,9 @@ func (d *Directory) Restriction(n Name) string {
 	return n.Model
 }
 
-// Substitute returns the name that a server has for what an alias stands for, or "" if it needs no other. isCertain is false if
-// only the server's answer can show that it refuses the Model.
+// Substitute returns the name under which the server at address serves the target of an alias, or "" if the name does
+// not need to be changed. isCertain is false if the server might accept n.Model after all, which only its response can
+// show.
 func (d *Directory) Substitute(address string, n Name) (name string, isCertain bool) {
 	if d == nil || n.Alias == "" {
 		return "", false

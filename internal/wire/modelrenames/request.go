@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
-// RenameOutsideBody replaces a name in the header and the query of a request.
+// RenameOutsideBody replaces the model name from with to in the request's model header and in its "model" query
+// parameter.
 func RenameOutsideBody(r *http.Request, from, to string) {
 	if r.Header.Get(modelrouting.Header) == from {
 		r.Header.Set(modelrouting.Header, to)
@@ -16,7 +17,7 @@ func RenameOutsideBody(r *http.Request, from, to string) {
 	if r.URL.RawQuery == "" {
 		return
 	}
-	// The order and the escapes of the other parameters stay.
+	// Edit the raw query, to preserve the order and the escaping of the other parameters.
 	parameters := strings.Split(r.URL.RawQuery, "&")
 	for i, parameter := range parameters {
 		if values, _ := url.ParseQuery(parameter); values.Get("model") == from {

@@ -1,4 +1,5 @@
-// Package otlpsettings parses the settings with which data planes send traces to a collector.
+// Package otlpsettings parses and validates the settings with which proxy Pods export traces to an OpenTelemetry
+// collector.
 package otlpsettings
 
 import (
@@ -13,10 +14,10 @@ const (
 	grpcPort   = "4317"
 )
 
-// Endpoint is where a collector receives traces.
+// Endpoint is the address at which an OpenTelemetry collector receives OTLP exports.
 type Endpoint struct {
 	GRPC bool `json:"grpc,omitzero"`
-	// URL has the scheme http or https, also for gRPC.
+	// URL has the scheme http or https, even for a gRPC endpoint.
 	URL string `json:"url"`
 }
 
@@ -25,10 +26,10 @@ var ErrCredentials = errors.New("must not contain a user, query or fragment; use
 
 var schemes = map[string]string{"http": "http", "https": "https", "grpc": "http", "grpcs": "https"}
 
-// ParseEndpoint returns an Endpoint, or the rule that the text breaks.
+// ParseEndpoint parses a collector's http, https, grpc or grpcs URL. Its error states the rule that the text violates.
 func ParseEndpoint(text string) (Endpoint, error) {
 	u, err := url.Parse(text)
-	// Kubernetes expands $(NAME) in the arguments of a container.
+	// Reject dollar signs, because Kubernetes expands $(NAME) in a container's arguments.
 	if err != nil || schemes[u.Scheme] == "" || !hasAddress(u) || strings.Contains(text, "$") {
 		return Endpoint{}, errors.New("must be a URL such as http://collector.monitoring.svc:4318 or grpc://collector.monitoring.svc:4317; https and grpcs use TLS")
 	}
@@ -52,7 +53,8 @@ func hasAddress(u *url.URL) bool {
 	return u.Hostname() != "" && (u.Port() == "" || err == nil && port > 0)
 }
 
-// ParseRatio returns the share of requests that are traced, or the rule that the text breaks.
+// ParseRatio parses the fraction of requests to trace, which is a number from 0 to 1. Its error states the rule that
+// the text violates.
 func ParseRatio(text string) (float64, error) {
 	ratio, err := strconv.ParseFloat(text, 64)
 	if inRange := ratio >= 0 && ratio <= 1; err != nil || !inRange {

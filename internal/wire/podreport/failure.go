@@ -13,31 +13,35 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
-// Failure says that the new version of a model, or one of its Pods, fails requests that the old version serves.
+// Failure reports that a model's new revision, or one of its Pods, fails requests that the old revision serves.
 type Failure struct {
-	// Comparison is the ComparisonKey of the version.
+	// Comparison is the ComparisonKey of the new revision.
 	Comparison string `json:"comparison"`
-	// Evidence is what the manager copies to the status of the model.
+	// Evidence summarizes the failed requests. The manager copies it to the model's status.
 	Evidence workloadv1alpha1.RevisionFailure `json:"evidence"`
-	// Suspects is set if the evidence points to one Pod, or to one prefill-decode pair, instead of the version.
+	// Suspects is set if the evidence points to one Pod, or to one prefill-decode pair, and not to the revision as a
+	// whole.
 	Suspects []Suspect `json:"suspects,omitempty"`
 }
 
-// Suspect is a new Pod that fails requests of a kind that other new Pods serve.
+// Suspect is a Pod of the new revision that fails requests of a kind that other new Pods serve.
 type Suspect struct {
 	// Pod is the Key of the entry Pod. It is empty if no Pod runs at the failing address anymore.
 	Pod string `json:"pod,omitempty"`
-	// Requests and NewPodFailures are the Pod's own counts.
+	// Requests counts the requests that this Pod handled, and NewPodFailures counts those that failed on it and then
+	// succeeded on another Pod.
 	Requests       int32 `json:"requests"`
 	NewPodFailures int32 `json:"contradictions"`
 }
 
-// ComparisonKey names one comparison of versions, so that its evidence says nothing about a later rollout of the same revision.
+// ComparisonKey returns the ID of one comparison between a new and an old revision. The ID includes the start time, so
+// that evidence does not carry over to a later rollout of the same revision.
 func ComparisonKey(judged *workloadv1alpha1.JudgedRevision) string {
 	return fmt.Sprintf("%s/%s/%d", judged.Revision, judged.HoldRolloutOn, judged.Since.Unix())
 }
 
-// OpenComparison returns the ComparisonKey of the revision that has no verdict yet, or "".
+// OpenComparison returns the ComparisonKey of the revision that is still being analyzed and has no recorded failure, or
+// "" if there is none.
 func OpenComparison(judged []workloadv1alpha1.JudgedRevision) string {
 	for i := range judged {
 		if judged[i].Failure == nil {
@@ -47,7 +51,8 @@ func OpenComparison(judged []workloadv1alpha1.JudgedRevision) string {
 	return ""
 }
 
-// FailureOf returns the verdict of a revision's current comparison, or nil if there is none yet.
+// FailureOf returns the Failure that the Report contains for the revision's current comparison, or nil if there is
+// none.
 func (r *Report) FailureOf(judged *workloadv1alpha1.JudgedRevision) *Failure {
 	if r == nil || r.Failure == nil || r.Failure.Comparison != ComparisonKey(judged) {
 		return nil
@@ -71,7 +76,7 @@ func Analyze(e *revisionerrors.Evidence, podAt func(address string) string, now 
 	return f
 }
 
-// IsSuspect reports whether a Pod is blamed for failed requests instead of its revision.
+// IsSuspect reports whether the rollout analysis blames this individual Pod, and not its revision, for failed requests.
 func IsSuspect(judged []workloadv1alpha1.JudgedRevision, pod *corev1.Pod) bool {
 	isPod := func(s workloadv1alpha1.SuspectPod) bool { return s.Name == pod.Name && s.UID == string(pod.UID) }
 	return slices.ContainsFunc(judged, func(j workloadv1alpha1.JudgedRevision) bool {
@@ -79,10 +84,11 @@ func IsSuspect(judged []workloadv1alpha1.JudgedRevision, pod *corev1.Pod) bool {
 	})
 }
 
-// AnalyzedPods selects the Pods of some judged revisions.
+// AnalyzedPods is a list of label selectors for the Pods of revisions in status.judgedRevisions.
 type AnalyzedPods []labels.Selector
 
-// PodsOf ignores a selector that another client has damaged.
+// PodsOf returns the selectors for the Pods of the given revisions. It skips a selector that is empty or invalid, which
+// can happen if another client has edited the status.
 func PodsOf(judged ...workloadv1alpha1.JudgedRevision) (pods AnalyzedPods) {
 	for _, j := range judged {
 		if selector, err := labels.Parse(j.PodSelector); err == nil && !selector.Empty() {
@@ -92,7 +98,7 @@ func PodsOf(judged ...workloadv1alpha1.JudgedRevision) (pods AnalyzedPods) {
 	return pods
 }
 
-// Include reports whether a Pod with these labels has one of the revisions.
+// Include reports whether a Pod with these labels belongs to one of the analyzed revisions.
 func (p AnalyzedPods) Include(pod labels.Set) bool {
 	return slices.ContainsFunc(p, func(s labels.Selector) bool { return s.Matches(pod) })
 }

@@ -1,8 +1,9 @@
-// Package podreport has what Gangway's own Gateway tells the manager about the Pods of a model: which still have requests
-// although they are being drained, which hang, and which a scale-down can best do without.
+// Package podreport defines what Gangway's own Gateway tells the manager about a model's Pods: which draining Pods
+// still have requests, which Pods are hung, and which Pods are the best to remove in a scale-down.
 //
-// It is stored in the model's HTTPRoute, so the control plane needs no permission to change models or Pods. Each entry
-// names a Pod by its UID, and a drain also by its beginning. So an old Report says nothing about a later Pod or drain.
+// The Report is stored in the model's HTTPRoute, so the control plane does not need permission to update models or
+// Pods. Each entry identifies a Pod by its UID, and a drain also by its start time, so a stale Report cannot be
+// mistaken for information about a later Pod or drain.
 package podreport
 
 import (
@@ -15,37 +16,44 @@ import (
 )
 
 const (
-	// AnnotationServedUntil is the time from which a Pod should get no more requests. It is being drained while it has it.
+	// AnnotationServedUntil is the Pod annotation with the time after which the Pod should get no new requests. A Pod
+	// that has this annotation is being drained.
 	AnnotationServedUntil = "gangway.dev/served-until"
 	// AnnotationStandby marks an entry Pod that works, but whose node is being terminated while a replacement serves. The Gateway
 	// treats it as a draining server. The annotation stores the value that the Pod's serving label would have.
 	AnnotationStandby = "gangway.dev/standby"
-	// Renewal is the interval of Report.Time.
+	// Renewal is how often Report.Time is refreshed.
 	Renewal = 10 * time.Second
 )
 
-// Report is what all data planes together say. A nil Report knows nothing.
+// Report is the combined view that all proxy Pods have of a model's Pods. A nil Report means that nothing is known.
 type Report struct {
-	// Draining has the open requests and unread hand-overs, by DrainKey.
+	// Draining counts the in-flight requests and pending KV cache transfers of each draining Pod, keyed by DrainKey.
 	Draining map[string]int `json:"draining,omitempty"`
-	// Hung has the Keys of the Pods that hang for all data planes.
+	// Hung lists the Key of each Pod that all proxy Pods consider hung.
 	Hung []string `json:"hung,omitempty"`
-	// LoadQueryResult has the Pods by their Keys. It is set only while the model has the condition ScaleDownPending.
+	// LoadQueryResult contains the load on each Pod, keyed by the Pod's Key. It is set only while the model has the
+	// condition ScaleDownPending.
 	LoadQueryResult *demand.Survey `json:"survey,omitempty"`
-	// Failure is set from the time when the evidence is enough until the status of the model has it.
+	// Failure reports that a new revision fails requests. It is set once there is enough evidence, and until the
+	// manager has copied it to the model's status.
 	Failure *Failure `json:"failure,omitempty"`
-	// Missing names a data plane that does not report, so that no drain can be confirmed. It is set only during one.
+	// Missing identifies a proxy Pod that is not reporting, which prevents any drain from being confirmed. It is set
+	// only during a drain.
 	Missing string `json:"missing,omitempty"`
-	// MissingSince is set with Missing if a report may still come. An older release never sends one.
+	// MissingSince is when the control plane first noticed that a report is missing during a drain. It is set along
+	// with Missing only if a report may still arrive. A proxy Pod of an older release never sends a report.
 	MissingSince time.Time `json:"missingSince,omitzero"`
-	// Time is set while a Pod has requests or hangs. It is renewed after Renewal, so that an old Report can be recognized.
+	// Time is a heartbeat that lets readers recognize a stale Report. It is set while a draining Pod has requests or a
+	// Pod is hung, and is refreshed every Renewal.
 	Time time.Time `json:"time,omitzero"`
 }
 
-// Key names a Pod: NAME/UID.
+// Key returns the string that identifies a Pod in a Report: NAME/UID.
 func Key(pod *corev1.Pod) string { return pod.Name + "/" + string(pod.UID) }
 
-// DrainKey names the drain of a Pod: NAME/UID/TIME. It is empty if the Pod is not being drained.
+// DrainKey returns the string that identifies a Pod's current drain: NAME/UID/TIME. It returns "" if the Pod is not
+// being drained.
 func DrainKey(pod *corev1.Pod) string {
 	if since := pod.Annotations[AnnotationServedUntil]; since != "" {
 		return Key(pod) + "/" + since
@@ -53,8 +61,8 @@ func DrainKey(pod *corev1.Pod) string {
 	return ""
 }
 
-// Left returns the requests of a Pod that is being drained. Zero is known only when all data planes have confirmed that they
-// have none and send none.
+// Left returns the number of requests that are still in flight on a draining Pod. It returns 0 and true only when all
+// proxy Pods have confirmed that they have no requests on the Pod and will send no more.
 func (r *Report) Left(pod *corev1.Pod) (requests int, known bool) {
 	if r == nil {
 		return 0, false
@@ -63,7 +71,8 @@ func (r *Report) Left(pod *corev1.Pod) (requests int, known bool) {
 	return requests, known
 }
 
-// IsHung reports whether a Pod accepts connections, and has failed its check in all data planes for healthCheck.replaceAfter.
+// IsHung reports whether a Pod accepts connections, but has failed the health checks of all proxy Pods for
+// healthCheck.replaceAfter.
 func (r *Report) IsHung(pod *corev1.Pod) bool {
 	return r != nil && len(r.Hung) > 0 && slices.Contains(r.Hung, Key(pod))
 }

@@ -12,14 +12,14 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
 
-// A Report is stored in an annotation, because the status of an HTTPRoute has no field for it. Gangway 0.3.0 knows only
-// the message of the condition, so the message repeats the Report, and the two releases can run side by side.
-// Readers do not need that copy, so a later release can write a message for people.
+// A Report is stored in an annotation, because an HTTPRoute's status has no field for it. Gangway 0.3.0 knows only the
+// condition's message, so the message repeats the Report, which lets that release run alongside this one. Current
+// readers do not need the copy, so a later release can write a human-readable message instead.
 const (
-	// ConditionType is the condition that a route has while Gangway's own data plane serves it.
+	// ConditionType is the condition that an HTTPRoute has while Gangway's own data plane serves it.
 	ConditionType = "gangway.dev/Servers"
-	// Annotation has the Report as JSON. An empty Report needs none. A change that earlier readers would misunderstand
-	// needs a new version in this name.
+	// Annotation is the HTTPRoute annotation that contains the Report as JSON. It is omitted for an empty Report. A
+	// format change that earlier readers would misinterpret requires a new version in this name.
 	Annotation = "gangway.dev/servers.v1"
 
 	emptyReport = "{}"
@@ -30,7 +30,7 @@ func (r *Report) encode() string {
 	return string(text)
 }
 
-// Annotate stores the Report, which can be nil, in the Annotation of a route.
+// Annotate stores the Report in the route's Annotation. It removes the annotation if the Report is nil or empty.
 func (r *Report) Annotate(route *gatewayv1.HTTPRoute) {
 	if text := r.encode(); r != nil && text != emptyReport {
 		metav1.SetMetaDataAnnotation(&route.ObjectMeta, Annotation, text)
@@ -39,13 +39,14 @@ func (r *Report) Annotate(route *gatewayv1.HTTPRoute) {
 	}
 }
 
-// Condition returns the condition that goes with the Report, without its generation and time.
+// Condition returns the route condition that accompanies the Report. The caller must set its generation and transition
+// time.
 func (r *Report) Condition() metav1.Condition {
 	return metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: "Reported", Message: r.encode()}
 }
 
-// Read returns the Report in the HTTPRoute of the model with this UID. It is nil unless the route, which can be nil, is served by
-// Gangway's own data plane.
+// Read returns the Report in the HTTPRoute of the model with the given UID. It returns nil if the route is nil, is not
+// controlled by that model, or is not served by Gangway's own data plane.
 func Read(route *gatewayv1.HTTPRoute, model types.UID) *Report {
 	if route == nil {
 		return nil
@@ -56,15 +57,16 @@ func Read(route *gatewayv1.HTTPRoute, model types.UID) *Report {
 	for _, p := range route.Status.Parents {
 		c := meta.FindStatusCondition(p.Conditions, ConditionType)
 		if c != nil && isParent(route, p.ParentRef) {
-			// A control plane of 0.3.0 leaves an outdated annotation in place, so its form comes first. An empty Report
-			// confirms no drain, and declares no Pod hung.
+			// Prefer the condition's message, because a 0.3.0 control plane writes only the message, and leaves a stale
+			// annotation in place. An empty Report is a safe default: it does not confirm any drain or mark any Pod as
+			// hung.
 			return cmp.Or(decode(c.Message), decode(route.Annotations[Annotation]), &Report{})
 		}
 	}
 	return nil
 }
 
-// decode returns nil for a text that is not a Report.
+// decode parses a Report from JSON. It returns nil if the text is not a valid Report.
 func decode(text string) *Report {
 	r := &Report{}
 	if err := json.Unmarshal([]byte(text), r); err != nil {
@@ -73,7 +75,8 @@ func decode(text string) *Report {
 	return r
 }
 
-// isParent is false for the entry of a Gateway that the route has left.
+// isParent reports whether the route's spec still refers to the given parent. The status can contain a leftover entry
+// for a Gateway from which the route has been detached.
 func isParent(route *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference) bool {
 	return slices.ContainsFunc(route.Spec.ParentRefs, func(ref gatewayv1.ParentReference) bool {
 		return ref.Name == parent.Name && reflect.DeepEqual(ref.Namespace, parent.Namespace)

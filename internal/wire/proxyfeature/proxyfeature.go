@@ -1,9 +1,9 @@
-// Package proxyfeature lists the features that proxy Pods of earlier releases lack, so that a status can name a Pod that is too old
-// for a policy or a model.
+// Package proxyfeature lists the features that proxy Pods of earlier releases lack, so that a status can name a Pod
+// that is too old for a policy or a model.
 //
-// A proxy Pod announces the names of all features when it connects over xDS. The control plane replica that has the connection
-// records them in the Pod's Lease, where the leader reads them. To add a feature, define it below and use it in newFieldOf in
-// gateway/status.
+// A proxy Pod announces the names of all its features when it connects over xDS. The control plane replica that serves
+// the connection records them in the Pod's Lease, where the leader reads them. To add a feature, define it below and
+// use it in newFieldOf in gateway/status.
 package proxyfeature
 
 import (
@@ -16,7 +16,8 @@ import (
 // FilterPrefix, followed by a filter's name, is the xDS client feature that announces the filter.
 const FilterPrefix = "gangway.dev/filter/"
 
-// Other releases send and store these names, so they never change.
+// These are the features that a proxy Pod can announce. Other releases send and store their names, so the names must
+// never change.
 var (
 	// KeepAlive means that the proxy applies a BackendLBPolicy's spec.keepAlive.
 	KeepAlive = define("gangway.dev/keep-alive", "0.5.0")
@@ -32,7 +33,7 @@ var (
 
 // Feature is a capability that a proxy Pod announces.
 type Feature struct {
-	// Name is the xDS client feature.
+	// Name is the xDS client feature with which a proxy Pod announces the feature.
 	Name string
 	// Since is the first release that has the feature.
 	Since string
@@ -46,7 +47,7 @@ func define(name, since string) Feature {
 	return f
 }
 
-// Names returns the names that a proxy Pod of this release announces.
+// Names returns the names of the features that a proxy Pod of this release announces.
 func Names() []string {
 	names := make([]string, len(all))
 	for i, f := range all {

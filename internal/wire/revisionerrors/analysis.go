@@ -5,33 +5,38 @@ import (
 	"slices"
 )
 
-// The verdict compares the new version's rate of contradictions with the old version's:
+// The analysis compares the two revisions' rates of one-sided failures, which are requests that failed on one Pod and
+// succeeded on another:
 //
-//	new Pods        old Pods        enough?
-//	4 in 4          0 in 200        no: too few
-//	5 in 50         0 in 200        yes
-//	5 in 50         4 in 200        no: chance explains it
-//	50 in 5,000     0 in 20,000     no: the rate is too low
+//	new Pods      old Pods       enough evidence?
+//	4 in 4        0 in 200       no: too few
+//	5 in 50       0 in 200       yes
+//	5 in 50       4 in 200       no: chance explains it
+//	50 in 5,000   0 in 20,000    no: the rate is too low
 //
-// That comparison is fair only if both versions get the same mix of requests, and if the failures do not all come from one
-// Pod. So the same test is also applied to each conversation, to each client, and to the Pod that fails most.
+// That comparison is fair only if both revisions get the same mix of requests, and if the failures do not all come from
+// one Pod. So the same test is also applied to each conversation, to each client, and to the Pod that fails most.
 
 const (
 	minContradictions = 5
-	// minRate is well below a tenth, because a Pod that has just failed gets fewer requests of the kind that it fails.
+	// minRate is the lowest failure rate that can hold a rollout. It is well below a tenth, because a Pod that has just
+	// failed gets fewer requests of the kind that it fails.
 	minRate = 1.0 / 40
-	// maxChance is so small because the evidence is judged again after each contradiction.
+	// maxChance is the significance threshold for blaming the new revision. It is very small because the evidence is
+	// tested again after each failure.
 	maxChance = 0.001
-	// maxChanceOfRepeats lets five consecutive failures in a single pinned conversation hold a rollout.
+	// maxChanceOfRepeats is the significance threshold for repeated failures within conversations. It lets five
+	// consecutive failures in a single pinned conversation hold a rollout.
 	maxChanceOfRepeats = 0.005
-	// maxChanceOfServer is lenient because a mistake costs little: the rollout is held either way, and the comparison continues
-	// on the other new Pods.
+	// maxChanceOfServer is the significance threshold for blaming a single server. It is lenient because a mistake
+	// costs little: the rollout is held either way, and the comparison continues on the other new Pods.
 	maxChanceOfServer = 0.05
 	// minNoise is the number of failures on old Pods at which a client's requests count as unreliable.
 	minNoise = 3
 )
 
-// IsEnough reports whether new Pods fail requests that old Pods serve. The Evidence can be nil.
+// IsEnough reports whether there is enough evidence that new Pods fail requests that old Pods serve. The receiver can
+// be nil.
 func (e *Evidence) IsEnough() bool {
 	if e == nil {
 		return false
@@ -40,11 +45,12 @@ func (e *Evidence) IsEnough() bool {
 	return showsFailure(all, e.Senders) || showsFailure(withoutUnreliableClients(all, e.Senders))
 }
 
-// showsFailure reports whether total shows that the new version is worse. The senders' requests are included in total.
+// showsFailure reports whether total shows that the new revision is worse than the old revision. The senders' requests
+// are included in total.
 //
-// Affinity keeps a conversation on one Pod, so its repeated failures may show only where it happened to land. They therefore
-// weigh only as much as the conversation's own comparison between the versions. A conversation that has failed on both versions
-// is left out, unless that comparison is conclusive by itself.
+// Affinity keeps a conversation on one Pod, so its repeated failures may show only where it happened to land. Those
+// failures therefore weigh only as much as the conversation's own comparison between the revisions. A conversation that
+// has failed on both revisions is left out, unless that comparison is conclusive by itself.
 func showsFailure(total Sample, senders []Sender) bool {
 	counted, oncePerConversation, chanceOfRepeats := total, total, 1.0
 	for _, s := range conversations(senders) {
@@ -63,8 +69,9 @@ func showsFailure(total Sample, senders []Sender) bool {
 	return isFrequent && chance(counted.New, counted.Old) <= maxChance && isNotDueToAffinity
 }
 
-// conversations returns the conversations that have failed repeatedly. A client whose first attempts rarely reach an old Pod counts
-// as one conversation, because something, such as a shared prompt prefix, keeps all of its requests on the new version.
+// conversations returns the conversations that have failed repeatedly. A client whose first attempts rarely reach an
+// old Pod counts as one conversation, because something, such as a shared prompt prefix, keeps all of its requests on
+// the new revision.
 func conversations(senders []Sender) []Sender {
 	isPinned := map[uint32]bool{}
 	for _, s := range senders {
@@ -78,8 +85,8 @@ func conversations(senders []Sender) []Sender {
 	})
 }
 
-// withoutUnreliableClients removes the clients whose requests fail about as often on the old version. Their failures would
-// otherwise hide a new version that fails the requests of a smaller client.
+// withoutUnreliableClients removes the clients whose requests fail about as often on the old revision as on the new
+// revision. Their failures would otherwise hide a new revision that fails the requests of a smaller client.
 func withoutUnreliableClients(total Sample, senders []Sender) (Sample, []Sender) {
 	others := slices.Clone(senders)
 	for _, client := range senders {
@@ -91,11 +98,11 @@ func withoutUnreliableClients(total Sample, senders []Sender) (Sample, []Sender)
 	return total, others
 }
 
-// Suspects returns the servers that fail requests of a kind that other new servers serve. If there are any and IsEnough is true,
-// their Pods are blamed instead of the version.
+// Suspects returns the servers that fail requests of a kind that other new servers serve. If there are any and IsEnough
+// is true, their Pods are blamed instead of the revision.
 //
-// There is normally at most one. But if a prefill server and a decode server have shared all of their requests, either can be at
-// fault, so both are returned.
+// There is normally at most one such server. But if a prefill server and a decode server have shared all of their
+// requests, either could be the cause, so both are returned.
 func (e *Evidence) Suspects() []Server {
 	outliers := slices.DeleteFunc(slices.Clone(e.Servers), func(s Server) bool { return !e.isOutlier(s) })
 	if len(outliers) == 0 {
@@ -105,7 +112,7 @@ func (e *Evidence) Suspects() []Server {
 	return slices.DeleteFunc(outliers, func(s Server) bool { return s != worst && (s.Role == worst.Role || s.Counts != worst.Counts) })
 }
 
-// isOutlier compares a server with the other new servers of its role.
+// isOutlier reports whether a server fails significantly more requests than the other new servers of its role.
 func (e *Evidence) isOutlier(s Server) bool {
 	var others Counts
 	for _, other := range e.Servers {
@@ -113,7 +120,8 @@ func (e *Evidence) isOutlier(s Server) bool {
 			others = others.plus(other.Counts)
 		}
 	}
-	// A GPU can break after its Pod has served many requests. These dilute the Pod's rate, so the comparison alone would miss it.
+	// A GPU can break after its Pod has served many requests. Those requests dilute the Pod's failure rate, so
+	// comparing rates alone would miss the broken GPU.
 	failsAlone := s.Contradictions >= minContradictions && others.Contradictions == 0 && others.Requests >= minContradictions
 	return failsAlone || chance(s.Counts, others) <= maxChanceOfServer
 }

@@ -5,7 +5,8 @@ import "math"
 // minFactor is how many times higher one failure rate must be than another to count as worse.
 const minFactor = 3
 
-// Counts holds the results of some requests on one version or server.
+// Counts contains the number of requests on one revision or server. Contradictions is the number of one-sided failures
+// among them: requests that failed there and then succeeded on another Pod.
 type Counts struct {
 	Requests       int `json:"requests,omitempty"`
 	Contradictions int `json:"contradictions,omitempty"`
@@ -21,10 +22,11 @@ func (c Counts) minus(other Counts) Counts {
 	return Counts{max(0, c.Requests-other.Requests), max(0, c.Contradictions-other.Contradictions)}
 }
 
-// chance is the only statistical test in this package. It returns the probability that a looks this much worse than b although
-// both fail equally often, or 1 if a is not worse.
+// chance returns the probability that a looks this much worse than b although both fail equally often, or 1 if a is not
+// worse by minFactor. It is the only statistical test in this package.
 //
-// The result is the first term of Fisher's exact test. Beyond minFactor, the other terms together are smaller than the first.
+// The result is the first term of Fisher's exact test. Beyond minFactor, the other terms together are smaller than the
+// first.
 func chance(a, b Counts) float64 {
 	if a.Contradictions == 0 || b.Requests == 0 || a.rate() < minFactor*b.rate() {
 		return 1
@@ -32,18 +34,20 @@ func chance(a, b Counts) float64 {
 	return min(1, math.Exp(a.logWays()+b.logWays()-a.plus(b).logWays()))
 }
 
-// logWays returns the logarithm of the number of ways to choose the contradictions among the requests.
+// logCombinations returns the logarithm of the binomial coefficient "Requests choose Contradictions".
 func (c Counts) logWays() float64 {
 	logFactorial := func(n int) float64 {
 		value, _ := math.Lgamma(float64(n + 1))
 		return value
 	}
-	// A contradiction is counted later than its request, and so stays longer in the window.
+	// Failures can outnumber requests, because a failure is counted later than its request, and so stays in the time
+	// window longer.
 	others := max(0, c.Requests-c.Contradictions)
 	return logFactorial(others+c.Contradictions) - logFactorial(others) - logFactorial(c.Contradictions)
 }
 
-// Sample holds the results of some requests on both versions. Old includes the retries of requests that failed on a new Pod.
+// Sample contains the results of a set of requests on both revisions. Old includes the retries of requests that failed
+// on a new Pod.
 type Sample struct {
 	New Counts `json:"new,omitzero"`
 	Old Counts `json:"old,omitzero"`
@@ -65,16 +69,18 @@ func (s Sample) hasFailedOnBothVersions() bool {
 	return s.FailedOnBoth > 0 || s.New.Contradictions > 0 && s.Old.Contradictions > 0
 }
 
-// repeats returns each version's contradictions, excluding its first one.
+// repeats returns a Sample that contains only each revision's one-sided failures after its first.
 func (s Sample) repeats() Sample {
 	return Sample{New: Counts{Contradictions: max(0, s.New.Contradictions-1)}, Old: Counts{Contradictions: max(0, s.Old.Contradictions-1)}}
 }
 
-// ownChance compares one sender's requests on the new version with the same sender's requests on the old version.
+// ownChance returns the probability that one sender's requests look this much worse on the new revision than on the old
+// revision by chance. It is the lower result of two comparisons.
 //
-// If affinity keeps the sender on a new Pod, only the retries show how its requests fare on old Pods, so a retry that fails
-// again must count against both versions. But invalid requests also fail on both, and would hide the failures of the valid
-// ones. The second comparison therefore leaves out the retries, and uses only the requests that went to an old Pod first.
+// If affinity keeps the sender on a new Pod, only the retries show how its requests fare on old Pods, so a retry that
+// fails again must count against both revisions. But invalid requests also fail on both, and would hide the failures of
+// the valid requests. The second comparison therefore leaves out the retries, and uses only the requests that went to
+// an old Pod first.
 func (s Sample) ownChance() float64 {
 	repeated := Counts{Contradictions: s.FailedOnBoth}
 	return min(chance(s.New.plus(repeated), s.Old.plus(repeated)), chance(s.New, s.firstAttemptsOnOld()))

@@ -2,27 +2,30 @@ package revisionerrors
 
 import "time"
 
-// A new Pod gets only its share of the traffic, so the failures of a client with few requests can take minutes to add up to a
-// verdict. The rollout does not wait for that. If the new version has failed a client's request and has never served one of that
-// kind, the client's next requests of that kind are therefore sent to the new version as retests.
+// A new Pod gets only part of the traffic, so the failures of a client with few requests can take minutes to add up to
+// a verdict, and the rollout does not wait that long. So if the new revision has failed a client's request and has
+// never served one of that kind, the client's next requests of that kind are sent to the new revision as retests.
 
 const (
-	// maxRetests limits the cost of failures that never lead to a verdict. A verdict usually needs five to eight.
+	// maxRetests limits the retests for one client and kind of request, which bounds the cost of failures that never
+	// lead to a verdict. A verdict usually needs five to eight.
 	maxRetests = 2 * minContradictions
-	// retestInterval keeps a busy client from turning a brief glitch into many failures.
+	// retestInterval is the minimum time between two retests. It keeps a busy client from turning a brief glitch into
+	// many failures.
 	retestInterval = time.Second
 )
 
 type clientAndKind struct{ client, kind string }
 
-// retest is what one comparison has shown about one kind of request from one client. Its zero value means that the requests need
-// no more retests.
+// retest tracks, for one client and kind of request, how many more requests to send to the new revision, and when the
+// next one is due. The zero value means that no more retests are needed.
 type retest struct {
 	left int
 	next time.Time
 }
 
-// retests has an entry for each client and kind with a result that starts or rules out retests.
+// retests tracks which requests to send to the new revision deliberately, to confirm a failure. It has an entry for
+// each client and kind of request with a result that starts or rules out retests.
 type retests struct {
 	all map[clientAndKind]retest
 	// open is the number of entries that have retests left.
@@ -37,7 +40,8 @@ func (r *retests) note(o *Observation, now time.Time) {
 	case hasFailedOnNew && !isKnown:
 		r.set(key, retest{left: maxRetests, next: now.Add(retestInterval)})
 	case !hasFailedOnNew && (o.New.Requests > 0 || o.failures() > 0):
-		// The new version can serve these requests, or the old version fails them too. Retests would only skew the comparison.
+		// Either the new revision can serve these requests, or the old revision fails them too. Retests would only skew
+		// the comparison.
 		r.set(key, retest{})
 	}
 }

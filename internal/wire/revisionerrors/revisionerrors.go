@@ -1,8 +1,10 @@
-// Package revisionerrors decides whether the new version of a model, or one of its Pods, fails requests that the old version serves.
+// Package revisionerrors decides whether a model's new revision, or one of its Pods, fails requests that the old
+// revision serves.
 //
-// A contradiction is a request that fails on one Pod before any output and then succeeds on another. If it failed on a new Pod,
-// the other Pod must be old. Invalid requests fail everywhere, so they are never contradictions. Each proxy Pod keeps a Tally and
-// reports its Evidence. The control plane adds up the reports and asks for a verdict (analysis.go).
+// The analysis counts one-sided failures (the field Contradictions): requests that fail on one Pod before any output
+// and then succeed on another Pod. If the request failed on a new Pod, the other Pod must be old. Invalid requests fail
+// everywhere, so they are never one-sided failures. Each proxy Pod keeps a Tally and reports its Evidence. The control
+// plane adds up the reports and analyzes the sum (see analysis.go).
 package revisionerrors
 
 import (
@@ -18,17 +20,19 @@ const (
 	maxSenders, maxServers      = 16, 16
 )
 
-// Evidence summarizes the requests of the last ten minutes. Proxy Pods before 0.8.0 report neither Senders nor Servers.
+// Evidence summarizes how the requests of the last ten minutes fared on the new and the old revision. Proxy Pods before
+// 0.8.0 report neither Senders nor Servers.
 type Evidence struct {
-	// Comparison says which version is new, as podreport.ComparisonKey.
+	// Comparison identifies the new revision that is being analyzed. It is a podreport.ComparisonKey.
 	Comparison string `json:"comparison"`
 	New        Counts `json:"new,omitzero"`
 	Old        Counts `json:"old,omitzero"`
 	// Senders lists the clients and conversations with the most failures. Their requests are included in New and Old.
 	Senders []Sender `json:"senders,omitempty"`
-	// Servers lists new servers, starting with the one that has the most contradictions.
+	// Servers lists the new revision's servers, starting with the server that has the most failures.
 	Servers []Server `json:"servers,omitempty"`
-	// Statuses, Clients and RequestIDs are examples from the contradictions of the new version.
+	// Statuses, Clients and RequestIDs are examples from the requests that failed on the new revision and succeeded on
+	// the old revision.
 	Statuses   []int32  `json:"statuses,omitempty"`
 	Clients    []string `json:"clients,omitempty"`
 	RequestIDs []string `json:"requestIDs,omitempty"`
@@ -37,31 +41,32 @@ type Evidence struct {
 // SenderID identifies a client, or one of its conversations, by hashes that are the same in every proxy Pod.
 type SenderID struct {
 	Client uint32 `json:"client"`
-	// Conversation is 0 for the client as a whole.
+	// Conversation is a hash of the conversation, or 0 for the client as a whole.
 	Conversation uint32 `json:"conversation,omitempty"`
 }
 
-// Sender holds the results of one client or conversation.
+// Sender contains the request results of one client or conversation on both revisions.
 type Sender struct {
 	SenderID
 	Sample
 }
 
-// Server holds the results of one new server. It covers only the kinds of request that have failed on some new server, because
-// serving plain chats does not show that a server could serve tool calls.
+// Server contains the request results of one server of the new revision. It covers only the kinds of request that have
+// failed on some new server, because serving plain chats does not show that a server could serve tool calls.
 type Server struct {
 	ServerID
 	Counts
 }
 
-// ServerID identifies a new server. All ports and data-parallel ranks of one replica share an Address.
+// ServerID identifies a server of the new revision. All ports and data-parallel ranks of one replica share an Address.
 type ServerID struct {
 	Address string `json:"address"`
 	// Role is empty except for a prefill server.
 	Role string `json:"role,omitempty"`
 }
 
-// Sum adds up the parts that belong to a comparison. Parts can be nil. The sum is nil if no part belongs to the comparison.
+// Sum adds up the parts that belong to the given comparison, and skips nil parts. It returns nil if no part belongs to
+// the comparison.
 func Sum(comparison string, parts ...*Evidence) (sum *Evidence) {
 	senders, servers := map[SenderID]Sample{}, map[ServerID]Counts{}
 	for _, part := range parts {
@@ -84,7 +89,7 @@ func Sum(comparison string, parts ...*Evidence) (sum *Evidence) {
 	return sum
 }
 
-// addTotals adds everything except Senders and Servers.
+// addTotals adds the counts and examples in other to e. It does not add Senders and Servers.
 func (e *Evidence) addTotals(other *Evidence) {
 	e.New, e.Old = e.New.plus(other.New), e.Old.plus(other.Old)
 	for _, status := range other.Statuses {
@@ -126,7 +131,8 @@ func withExample[T comparable](examples []T, next T) []T {
 	return append(examples, next)
 }
 
-// printable shortens text that a client has chosen, and removes terminal control characters.
+// printable truncates text that a client has chosen, and removes non-printable characters such as terminal control
+// codes.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {

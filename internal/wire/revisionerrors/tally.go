@@ -11,34 +11,37 @@ import (
 )
 
 const (
-	// Window is how long a request counts.
+	// Window is how long a request counts toward the evidence.
 	Window = 10 * time.Minute
-	// periodLength is the step in which requests leave the Window.
+	// periodLength is the length of the time buckets in which requests are counted, and in which they expire from the
+	// Window.
 	periodLength = 20 * time.Second
 	// maxTracked limits how many senders, and how many (server, kind) pairs, a period tracks. Half of the entries are reserved for failures.
 	maxTracked = 1024
 )
 
-// Request contains the attributes by which the verdict groups requests.
+// Request contains the attributes by which the analysis groups requests.
 type Request struct {
 	// Client is the client's name or address.
 	Client string
-	// Conversation is the same for the requests that affinity keeps together, or 0.
+	// Conversation is an ID that is shared by the requests that affinity keeps on one server, or 0.
 	Conversation uint64
 	// Kind is the same for the requests that exercise the same features of an engine.
 	Kind string
 }
 
-// Observation is something that happened to one request.
+// Observation is an event of one request, such as an attempt or a failure, that is added to a Tally.
 type Observation struct {
 	Comparison string
 	Request
-	// Sample is added to the totals and to the request's client and conversation.
+	// Sample is added to the totals, and to the counts of the request's client and conversation.
 	Sample
-	// OnServers is added to each of Servers, which are the new servers that handled the request.
+	// OnServers is added to the counts of each server in Servers, which lists the new revision's servers that handled
+	// the request.
 	OnServers Counts
 	Servers   []ServerID
-	// Status, ClientName, and RequestID are set for a contradiction of the new version, and become examples.
+	// Status, ClientName and RequestID are set for a request that failed on the new revision and succeeded on the old
+	// revision. They become examples in the Evidence.
 	Status                int
 	ClientName, RequestID string
 }
@@ -49,11 +52,12 @@ func (r *Request) senders() [2]SenderID {
 	return [2]SenderID{{Client: client}, {Client: client, Conversation: max(1, conversation)}}
 }
 
-// Tally has the Evidence of one data plane on one backend. Its zero value counts nothing. It is safe for concurrent use.
+// Tally collects one proxy Pod's Evidence for one backend. It counts nothing until Follow is called. It is safe for
+// concurrent use.
 type Tally struct {
 	mu         sync.Mutex
 	comparison string
-	// periods has the oldest first.
+	// periods contains the time buckets within the Window, oldest first.
 	periods  []period
 	reported *Evidence
 	retests  retests
@@ -92,7 +96,8 @@ func canTrack[K comparable, V any](tracked map[K]V, key K, isFailure bool) bool 
 	return isTracked || len(tracked) < maxTracked/2 || isFailure && len(tracked) < maxTracked
 }
 
-// Follow sets the comparison that counts, and forgets the evidence of any other. With "", the Tally counts nothing.
+// Follow selects the comparison for which the Tally collects evidence, and discards the evidence for any other
+// comparison. If comparison is empty, the Tally counts nothing.
 func (t *Tally) Follow(comparison string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -101,7 +106,7 @@ func (t *Tally) Follow(comparison string) {
 	}
 }
 
-// Add counts an observation, unless its comparison has ended.
+// Add records an observation, unless the observation belongs to a comparison that has ended.
 func (t *Tally) Add(o *Observation, now time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -120,11 +125,12 @@ func (t *Tally) expire(now time.Time) {
 	t.periods = slices.DeleteFunc(t.periods, func(p period) bool { return now.Sub(p.began) > Window })
 }
 
-// Report returns what to tell the control plane. Each change is a write to the API server, so the result is nil without
-// contradictions, and follows a count only when that count has changed by a tenth.
+// Report returns the Evidence to send to the control plane. Every change causes a write to the API server, so the
+// result is nil while there are no one-sided failures, and is updated only when a count has changed by more than a
+// tenth.
 //
-// A contradiction of the old version starts a report too. Otherwise the sum would have only the data planes in which the new
-// version has had bad luck.
+// A failure on the old revision also starts a report. Otherwise the sum would include only the proxy Pods in which the
+// new revision has had bad luck.
 func (t *Tally) Report(now time.Time) *Evidence {
 	t.mu.Lock()
 	defer t.mu.Unlock()

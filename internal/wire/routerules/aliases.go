@@ -6,23 +6,24 @@ import (
 	"strings"
 )
 
-// AnnotationAliases has the Aliases of an HTTPRoute, as JSON.
+// AnnotationAliases is the HTTPRoute annotation that contains the route's Aliases as JSON.
 const AnnotationAliases = "gangway.dev/model-aliases"
 
-// Aliases has, for names that a route matches, the model that its servers get instead.
+// Aliases maps a model name that a route matches to the name that the route's servers get instead.
 type Aliases map[string]string
 
-// maxModel is the limit of gatewayRef.models.
+// maxModel is the maximum length of a model name, as in gatewayRef.models.
 const maxModel = 256
 
-// ParseAliases reads the annotation, which can be empty. After an error there are no Aliases, but the map is never nil.
+// ParseAliases parses the value of AnnotationAliases, which can be empty. The returned map is never nil, and is empty
+// if there is an error.
 func ParseAliases(text string) (Aliases, error) {
 	aliases := Aliases{}
 	if text != "" && (json.Unmarshal([]byte(text), &aliases) != nil || aliases == nil) {
 		return Aliases{}, errors.New(`use a JSON object such as {"chat": "qwen"}`)
 	}
 	for _, model := range aliases {
-		// The name goes into a header and into forms as it is.
+		// The name is inserted into a header and into form bodies without escaping.
 		if model == "" || len(model) > maxModel || strings.ContainsFunc(model, func(r rune) bool { return r <= ' ' || r > '~' }) {
 			return Aliases{}, errors.New("use model names of 1 to 256 characters, in printable ASCII without spaces")
 		}
@@ -31,6 +32,6 @@ func ParseAliases(text string) (Aliases, error) {
 }
 
 func (a Aliases) String() string {
-	text, _ := json.Marshal(a) // It has only strings.
+	text, _ := json.Marshal(a) // Encoding strings cannot fail.
 	return string(text)
 }

@@ -1,5 +1,6 @@
-// Package routerules says what the clients of a route may reach on model servers, and under which names. The manager and users set it
-// with the matches and annotations of an HTTPRoute, the control plane turns these into Rules, and the data plane and explain apply them.
+// Package routerules defines which paths a route's clients may reach on model servers, and under which model names. The
+// manager and users configure this through an HTTPRoute's matches and annotations. The control plane converts those
+// into Rules, which both the data plane and the explain command apply.
 package routerules
 
 import (
@@ -10,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
-// The annotations of an HTTPRoute, and the values that differ from their defaults.
+// These are the HTTPRoute annotations that relax or tighten the Rules, each followed by its non-default value.
 const (
 	AnnotationOperatorPaths  = "gangway.dev/operator-paths"
 	Open                     = "Open"
@@ -18,61 +19,67 @@ const (
 	Remove                   = "Remove"
 )
 
-// The annotations that have gatewayRef.weight and gatewayRef.fallback. They count only on the HTTPRoute of a model.
+// These annotations carry gatewayRef.weight and gatewayRef.fallback. They take effect only on a model's own HTTPRoute.
 const (
 	AnnotationWeight   = "gangway.dev/alias-weight"
 	AnnotationFallback = "gangway.dev/fallback"
 )
 
-// Annotations are all that the Rules depend on.
+// Annotations lists every HTTPRoute annotation on which the Rules depend.
 var Annotations = []string{AnnotationOperatorPaths, AnnotationTransferParams, AnnotationAliases, AnnotationWeight, AnnotationFallback}
 
-// AllPaths as an entry of gatewayRef.paths, and as Rules.Open, opens every operator path.
+// AllPaths allows access to every operator path (an endpoint that controls or inspects an engine) when it is used in
+// gatewayRef.paths or as Rules.Open.
 const AllPaths = "/"
 
-// Filter is the name of the optional reference by which a route carries its Rules, in the place of a policy's name. No filter
-// belongs to it, so data planes that do not know it serve the route as before.
+// Filter is the name of the optional filter reference with which a route carries its Rules. The encoded Rules take the
+// place of a policy's name in the reference. No actual filter has this name, so proxy Pods that do not know it serve
+// the route unchanged.
 const Filter = "reach"
 
-// Rules apply to one match of a route. The zero value closes the operator paths. Data planes save them, so the names in JSON
-// never change.
+// Rules control path access and model naming for one match of a route. The zero value blocks the operator paths. Proxy
+// Pods save the Rules, so the JSON field names must never change.
 type Rules struct {
-	// Open is the operator path that the match names, or AllPaths.
+	// Open is the operator path that the match names and thereby allows, or AllPaths.
 	Open string `json:"open,omitzero"`
-	// Unlisted marks the route that answers for the paths which a gatewayRef does not list.
+	// Unlisted is true for the catch-all route that rejects the paths that a gatewayRef does not list.
 	Unlisted bool `json:"unlisted,omitzero"`
-	// RemoveTransferParams removes from requests what makes an engine connect to another one.
+	// RemoveTransferParams makes the proxy remove the request fields that tell an engine to connect to another engine.
 	RemoveTransferParams bool `json:"removeTransferParams,omitzero"`
-	// Alias is the name that the match has, if the servers get Model in its place.
+	// Alias is the model name that the route matches, and Model is the name that the servers get instead. They are set
+	// only if the name is an alias.
 	Alias string `json:"alias,omitzero"`
 	Model string `json:"model,omitzero"`
-	// SharesAlias says that the route shares the Alias by its Weight, with the other routes of its namespace that say so.
+	// SharesAlias is true if the route splits the traffic for Alias, according to Weight, with the other routes in its
+	// namespace that set SharesAlias.
 	SharesAlias bool  `json:"shares,omitzero"`
 	Weight      int32 `json:"weight,omitzero"`
-	// Fallback is the name that answers when the backend of the route cannot. Only routes of the same namespace count.
+	// Fallback is the model name that serves a request when the route's backend cannot. It is looked up only among the
+	// routes in the same namespace.
 	Fallback string `json:"fallback,omitzero"`
 }
 
-// Encode returns what follows Filter and a slash in the ID of the reference.
+// Encode returns the Rules as JSON. In the ID of a route's filter reference, this text follows Filter and a slash.
 func (r Rules) Encode() string {
-	text, _ := json.Marshal(r) // It has only plain values.
+	text, _ := json.Marshal(r) // Encoding plain values cannot fail.
 	return string(text)
 }
 
-// Decode returns the Rules in the ID of a reference. ok is false for the references of policies.
+// Decode parses the route rules that the ID of a filter reference contains. It returns false for a policy's filter,
+// which has none.
 func Decode(id string) (r Rules, ok bool) {
 	text, ok := strings.CutPrefix(id, Filter+"/")
 	return r, ok && json.Unmarshal([]byte(text), &r) == nil
 }
 
-// Refusal returns why a request must not reach a model server, with the way out, or "". The path is the one that the server
-// would get.
+// Refusal returns a message that explains why a request must not reach a model server and how to allow it, or "" if the
+// request is allowed. escapedPath is the path that the server would receive.
 func (r Rules) Refusal(method, escapedPath string) string {
 	if r.Unlisted {
 		return "the model does not serve this path; to allow it, add it to gatewayRef.paths"
 	}
 	if method == http.MethodPost && escapedPath == "/v1/chat/completions" {
-		return "" // Most requests are chats, which then need no search among the closed paths.
+		return "" // Most requests are chat completions, so skip the search of the operator paths for them.
 	}
 	name := inference.OperatorPath(method, escapedPath)
 	if name == "" || name == r.Open || r.Open == AllPaths {

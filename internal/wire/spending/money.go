@@ -13,18 +13,19 @@ const (
 	picosPerUnit = 1_000_000_000_000
 	million      = 1_000_000
 
-	// maxNumber is where sums stop instead of overflowing. Lua, in which a store adds them, is exact up to 2^53.
+	// maxNumber is the value at which sums saturate instead of overflowing. Valkey adds them in Lua, whose numbers are
+	// exact up to 2^53.
 	maxNumber = 4_000_000_000_000_000
 )
 
-// Money is an amount of any currency. Its 12 decimals hold one token at a price with 6 decimals for a million, so nothing is
-// ever rounded.
+// Money is an exact amount in an unspecified currency. It has 12 decimal places, which can represent the cost of one
+// token when the price per million tokens has 6 decimal places, so costs are never rounded.
 type Money struct {
-	// Picos are trillionths, and fewer than one unit.
+	// Units is the whole part of the amount, and Picos is the fractional part in trillionths.
 	Units, Picos int64
 }
 
-// ParseMoney reads a decimal number such as 0.20.
+// ParseMoney parses a decimal number such as 0.20.
 func ParseMoney(text string) (Money, error) {
 	whole, fraction, hasPoint := strings.Cut(text, ".")
 	units, unitsErr := strconv.ParseUint(whole, 10, 64)
@@ -36,12 +37,12 @@ func ParseMoney(text string) (Money, error) {
 	return Money{int64(units), int64(picos)}, nil
 }
 
-// String has as many decimals as the amount needs.
+// String formats the amount as a decimal number without trailing zeros in the fraction.
 func (m Money) String() string {
 	return strings.TrimSuffix(strings.TrimRight(fmt.Sprintf("%d.%0*d", m.Units, decimals, m.Picos), "0"), ".")
 }
 
-// MarshalText makes it a string in JSON, since most readers round numbers.
+// MarshalText makes the amount a string in JSON, because most JSON parsers would round a number.
 func (m Money) MarshalText() ([]byte, error) { return []byte(m.String()), nil }
 
 // UnmarshalText implements encoding.TextUnmarshaler.
@@ -50,21 +51,21 @@ func (m *Money) UnmarshalText(text []byte) (err error) {
 	return err
 }
 
-// IsZero reports whether the amount is nothing.
+// IsZero reports whether the amount is zero.
 func (m Money) IsZero() bool { return m == Money{} }
 
-// Compare returns -1, 0 or 1.
+// Compare returns -1 if m is less than other, 0 if they are equal, and 1 if m is greater.
 func (m Money) Compare(other Money) int {
 	return cmp.Or(cmp.Compare(m.Units, other.Units), cmp.Compare(m.Picos, other.Picos))
 }
 
-// Plus returns the sum.
+// Plus returns the sum of m and other. The whole part saturates instead of overflowing.
 func (m Money) Plus(other Money) Money {
 	picos := m.Picos + other.Picos
 	return Money{add(m.Units, other.Units+picos/picosPerUnit), picos % picosPerUnit}
 }
 
-// Minus returns by how much the amount exceeds another, or zero.
+// Minus returns m minus other, or zero if other is greater.
 func (m Money) Minus(other Money) Money {
 	if m.Compare(other) <= 0 {
 		return Money{}
@@ -75,21 +76,24 @@ func (m Money) Minus(other Money) Money {
 	return Money{m.Units - other.Units, m.Picos - other.Picos}
 }
 
-// approximate is for metrics, and never for a bill.
+// approximate returns the amount as a float64. Use it for metrics, and never for billing.
 func (m Money) approximate() float64 { return float64(m.Units) + float64(m.Picos)/picosPerUnit }
 
 func add(a, b int64) int64 { return min(a+b, maxNumber) }
 
-// Price is what a million tokens cost. Each amount has at most 9 digits before the point and 6 after it.
+// Price is the cost of one million tokens of each type. Each amount has at most 9 digits before the decimal point and 6
+// after it.
 type Price struct {
 	Input       Money `json:"input,omitzero"`
 	CachedInput Money `json:"cachedInput,omitzero"`
-	// CacheWrite is nil if tokens that are written to a cache cost what other input does.
+	// CacheWrite is the price of input tokens that are written to a cache. It is nil if they cost the same as other
+	// input tokens.
 	CacheWrite *Money `json:"cacheWrite,omitempty"`
 	Output     Money  `json:"output,omitzero"`
 }
 
-// Cost returns what the tokens of one request cost. cached and written are parts of input, also if a server reports more.
+// Cost returns the cost of one request's tokens. cached and written are subsets of input, and are capped if a server
+// reports more.
 func (p Price) Cost(input, cached, written, output int64) Money {
 	cached = min(cached, input)
 	written = min(written, input-cached)
@@ -97,7 +101,8 @@ func (p Price) Cost(input, cached, written, output int64) Money {
 	return costOf(input-cached-written, p.Input).Plus(ofCache).Plus(costOf(output, p.Output))
 }
 
-// DependsOnCache reports whether a prompt has another cost if the server reads it from its cache, or writes it there.
+// DependsOnCache reports whether a prompt's cost can change if the server reads the prompt from its cache or writes it
+// to the cache.
 func (p Price) DependsOnCache() bool { return p.CachedInput != p.Input || p.CacheWrite != nil }
 
 func costOf(tokens int64, ofMillion Money) Money {

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// Prices are by NAME, by NAMESPACE/NAME, or by AIService/NAMESPACE/NAME.
+// Prices maps a model to its price. A key has the form NAME, NAMESPACE/NAME or AIService/NAMESPACE/NAME.
 type Prices map[string]Price
 
-// PriceNames returns the names in Prices that match a model, the longest first. The model is a result of ModelOf.
+// PriceNames yields the keys under which Prices can list a model, longest first. model must be a result of ModelOf.
 func PriceNames(model string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		name, hasName := model, true
@@ -18,7 +18,7 @@ func PriceNames(model string) iter.Seq[string] {
 	}
 }
 
-// Of returns the price of a model. The longest name counts.
+// Of returns the price of a model, and whether the model has one. If several keys match, the longest key wins.
 func (all Prices) Of(model string) (Price, bool) {
 	for name := range PriceNames(model) {
 		if price, found := all[name]; found {
@@ -28,28 +28,33 @@ func (all Prices) Of(model string) (Price, bool) {
 	return Price{}, false
 }
 
-// Quote is the price of a model under some policies. A model that none of them lists costs nothing.
+// Quote is a model's price under a set of policies. If none of them lists the model, IsListed is false and the model is
+// free.
 type Quote struct {
 	Price    Price
 	IsListed bool
 }
 
-// Pricing chooses the prices of a model while a request passes its TokenPolicies, the widest first. The bill of a data plane and
-// the warnings of the control plane all use it, so a model is reported as free exactly if it is billed as free.
+// Pricing determines a model's prices as a request passes through its TokenPolicies, from the widest scope to the
+// narrowest. Both the proxy's billing and the control plane's warnings use it, so a model is reported as free if and
+// only if it is billed as free.
 type Pricing struct {
-	// Model is a result of ModelOf.
+	// Model is the model's name, as ModelOf returns it.
 	Model string
-	// InBudget counts for the budgets of the policy that was passed last. A policy takes a price that it lacks from the policies
-	// above it. It never takes a price from below, where another team may set it.
+	// InBudget is the price for the budgets of the policy that was passed last. A policy that does not list the model
+	// inherits the price from the wider policies. It never takes a price from a narrower policy, which another team may
+	// control.
 	InBudget Quote
-	// InUsage counts for the usage of the Gateway, once all policies are passed. It is the price under the first policy that finds
-	// the client or, if no policy down to there keeps usage, under the first policy that does.
+	// InUsage is the price for the Gateway's usage records, once all policies have been passed. It is the price under
+	// the first policy that identifies the client. If neither that policy nor a wider one records usage, it is the
+	// price under the first policy that does.
 	InUsage Quote
 
 	knowsClient, keepsUsage bool
 }
 
-// Pass adds the next policy. Its rules are nil if it keeps no usage.
+// Pass applies the next, narrower policy. rules is nil if the policy does not record usage, and findsClient is true if
+// the policy identifies the client.
 func (p *Pricing) Pass(rules *Rules, findsClient bool) {
 	if rules != nil {
 		if own, isListed := rules.Prices.Of(p.Model); isListed {

@@ -8,33 +8,34 @@ import (
 	"time"
 )
 
-// RetentionDays is how long the usage of a day is kept after its end.
+// RetentionDays is the number of days for which a day's usage data is kept after that day ends.
 const RetentionDays = 400
 
-// Query asks for the usage of a Gateway.
+// Query selects and groups a Gateway's usage data.
 type Query struct {
-	// Gateway is NAMESPACE/NAME.
+	// Gateway is the Gateway's NAMESPACE/NAME.
 	Gateway string `json:"gateway"`
-	// From and To are the first and the last day, such as 2026-12-01.
+	// From and To are the first and the last day of the period, in the form 2026-12-01.
 	From string `json:"from"`
 	To   string `json:"to"`
-	// What is not asked for is summed up, and is empty in the rows. ByClient includes the policy.
+	// ByDay, ByClient and ByModel select the columns to group by. Usage is summed over the other columns, which are
+	// empty in the rows. ByClient also groups by policy.
 	ByDay    bool `json:"byDay,omitempty"`
 	ByClient bool `json:"byClient,omitempty"`
 	ByModel  bool `json:"byModel,omitempty"`
-	// ByUser divides each row of a client into a row for each user, and a row without a user for the rest. It requires ByClient.
-	// Releases before 0.7.0 refuse it with status 400.
+	// ByUser splits each client's row into one row per user, plus a row with an empty user for the remaining requests.
+	// It requires ByClient. Releases before 0.7.0 reject it with status 400.
 	ByUser bool `json:"byUser,omitempty"`
-	// FoundBy and Client, if set, limit the report to one client of one policy, and User to one user of that client. A data plane
-	// sets these fields to tell a client its own usage. They are never sent.
+	// FoundBy and Client, if set, limit the report to one client of the policy that FoundBy names. User limits it to
+	// one user of that client. A proxy Pod sets these fields to show a client its own usage. They are never serialized.
 	FoundBy string `json:"-"`
 	Client  string `json:"-"`
 	User    string `json:"-"`
-	// Budgets asks for Report.Budgets. The budgets of users also need ByUser.
+	// Budgets requests Report.Budgets. The budgets of users are included only if ByUser is also set.
 	Budgets bool `json:"budgets,omitempty"`
 }
 
-// Days returns the start of each day, or why the period is invalid.
+// Days returns the start of each day in the query's period, or an error if the period is invalid.
 func (q Query) Days() (days []time.Time, _ error) {
 	from, fromErr := time.Parse(time.DateOnly, q.From)
 	to, toErr := time.Parse(time.DateOnly, q.To)
@@ -52,40 +53,43 @@ func (q Query) Days() (days []time.Time, _ error) {
 	return days, nil
 }
 
-// Validate returns why the period is invalid, or nil.
+// Validate returns an error if the query's period is invalid.
 func (q Query) Validate() error {
 	_, err := q.Days()
 	return err
 }
 
-// Row is what a client has used of a model on a day.
+// Row is one row of a usage report: a client's usage of one model on one day. Columns by which the query does not group
+// are empty.
 type Row struct {
 	Day string `json:"day,omitempty"`
-	// Policy is NAMESPACE/NAME of the TokenPolicy that has found the client. Without keys and tokens, Client is empty.
+	// Policy is the NAMESPACE/NAME of the TokenPolicy that identified the client. Client is empty if the policy does
+	// not require API keys or tokens.
 	Policy string `json:"policy,omitempty"`
 	Client string `json:"client,omitempty"`
-	// User is a name, or OtherUsers. In a report by user, it is empty for the requests without a user.
+	// User is a user's name, or OtherUsers. In a report grouped by user, it is empty for the requests that had no user.
 	User string `json:"user,omitempty"`
-	// Model is a result of ModelOf.
+	// Model is the model's name, as ModelOf returns it.
 	Model string `json:"model,omitempty"`
 	Totals
-	// CacheWrite is the part of Input that has cost the price for writes to a cache.
+	// CacheWrite is the number of Input tokens that were billed at the cache write price.
 	CacheWrite int64 `json:"cacheWrite,omitempty"`
-	// Estimated is the part of the Totals from requests whose servers have not reported all their tokens.
+	// Estimated is the part of the Totals that comes from requests for which the server did not report all token
+	// counts.
 	Estimated Totals `json:"estimated,omitzero"`
 }
 
-// Add adds the numbers of another row.
+// Add adds the counts and costs of o to r.
 func (r *Row) Add(o Row) {
 	r.Totals, r.CacheWrite, r.Estimated = r.Plus(o.Totals), add(r.CacheWrite, o.CacheWrite), r.Estimated.Plus(o.Estimated)
 }
 
-// Subtract takes the numbers of another row away, down to zero.
+// Subtract subtracts the counts and costs of o from r, stopping at zero.
 func (r *Row) Subtract(o Row) {
 	r.Totals, r.CacheWrite, r.Estimated = r.Minus(o.Totals), max(0, r.CacheWrite-o.CacheWrite), r.Estimated.Minus(o.Estimated)
 }
 
-// Compare sorts rows by all but their numbers.
+// Compare orders rows by day, policy, client, user and model.
 func (r Row) Compare(o Row) int {
 	return cmp.Or(strings.Compare(r.Day, o.Day), strings.Compare(r.Policy, o.Policy), strings.Compare(r.Client, o.Client),
 		strings.Compare(r.User, o.User), strings.Compare(r.Model, o.Model))
@@ -93,7 +97,8 @@ func (r Row) Compare(o Row) int {
 
 // Budget is the state of a client's or a user's budget in the current period.
 type Budget struct {
-	// Policy has the budget, and FoundBy has found the client. Both are NAMESPACE/NAME.
+	// Policy is the TokenPolicy that defines the budget, and FoundBy is the TokenPolicy that identified the client.
+	// Both have the form NAMESPACE/NAME.
 	Policy  string `json:"policy"`
 	FoundBy string `json:"foundBy,omitempty"`
 	Client  string `json:"client,omitempty"`
@@ -109,18 +114,19 @@ func (b Budget) Compare(o Budget) int {
 	return cmp.Or(strings.Compare(b.Policy, o.Policy), strings.Compare(b.FoundBy, o.FoundBy), strings.Compare(b.Client, o.Client), strings.Compare(b.User, o.User))
 }
 
-// Report answers a Query. Its lists are sorted.
+// Report is the response to a usage Query. Its lists are sorted.
 type Report struct {
 	Rows []Row `json:"rows"`
-	// Budgets has the clients that have used something in the current period.
+	// Budgets lists the budgets of the clients that have had any usage in the current period.
 	Budgets []Budget `json:"budgets,omitempty"`
-	// Stored says that the numbers come from the store, and cover all data planes. Otherwise they are what one data plane has
-	// counted since a time.
+	// Stored is true if the numbers come from Valkey, and cover all proxy Pods. Otherwise they are what a proxy Pod has
+	// counted locally since the time in Since.
 	Stored bool      `json:"stored"`
 	Since  time.Time `json:"since,omitzero"`
 }
 
-// Merge adds up the reports of data planes without a store. Since is the earliest time of the reports.
+// Merge adds up the local reports of proxy Pods that do not use Valkey. The result's Since is the earliest Since of the
+// reports.
 func Merge(reports ...Report) (sum Report) {
 	for _, r := range reports {
 		sum.Rows, sum.Budgets = append(sum.Rows, r.Rows...), append(sum.Budgets, r.Budgets...)
@@ -133,8 +139,8 @@ func Merge(reports ...Report) (sum Report) {
 	return sum
 }
 
-// JoinSpellings adds up the rows and budgets that a proxy Pod of release 0.7.0 reports separately for each spelling of a user.
-// Names from tokens stay as they are, because a report does not say which claim they came from.
+// JoinSpellings merges the rows and budgets that a proxy Pod of release 0.7.0 reports separately for each spelling of a
+// user's name. Names from OIDC tokens stay as they are, because a report does not say which claim they came from.
 func (r *Report) JoinSpellings() {
 	hasChanged := r.canonicalizeUsers()
 	if hasChanged {

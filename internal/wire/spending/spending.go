@@ -1,4 +1,5 @@
-// Package spending has prices, budgets and usage in the form that the control plane, data planes and kubectl gangway exchange.
+// Package spending defines the prices, spending budgets and usage reports that the control plane, the proxy Pods and
+// kubectl gangway exchange.
 package spending
 
 import (
@@ -7,17 +8,18 @@ import (
 	"time"
 )
 
-// Rules are what a TokenPolicy says about usage.
+// Rules contains a TokenPolicy's prices and spending budgets.
 type Rules struct {
-	// Gateway is NAMESPACE/NAME of the Gateway under which usage is kept.
+	// Gateway is the NAMESPACE/NAME of the Gateway under which usage is recorded.
 	Gateway string `json:"gateway"`
 	Prices  Prices `json:"prices,omitempty"`
-	// Budgets hold for each client, and UserBudgets for each user of a client.
+	// Budgets apply to each client, and UserBudgets apply to each user of a client.
 	Budgets
 	UserBudgets Budgets `json:"userBudgets,omitzero"`
 }
 
-// Budgets are the budgets of one kind in a policy.
+// Budgets contains a policy's default spending budget and its per-client overrides, either for clients or for their
+// users.
 type Budgets struct {
 	// Budget applies to the clients that are not in ClientBudgets. It can be nil.
 	Budget        *Limit            `json:"budget,omitempty"`
@@ -27,7 +29,7 @@ type Budgets struct {
 // Of returns the budget that applies to a client, or nil.
 func (b Budgets) Of(client string) *Limit { return cmp.Or(b.ClientBudgets[client], b.Budget) }
 
-// Contain reports whether any of the budgets meets a condition.
+// Contain reports whether condition returns true for any of the budgets.
 func (b Budgets) Contain(condition func(*Limit) bool) bool {
 	for _, own := range b.ClientBudgets {
 		if condition(own) {
@@ -37,7 +39,7 @@ func (b Budgets) Contain(condition func(*Limit) bool) bool {
 	return b.Budget != nil && condition(b.Budget)
 }
 
-// Exist reports whether there is any budget.
+// Exist reports whether there is a default budget or any per-client budget.
 func (b Budgets) Exist() bool { return b.Budget != nil || len(b.ClientBudgets) > 0 }
 
 // BudgetOf returns the budget of a client, or nil. The Rules can be nil.
@@ -64,7 +66,7 @@ func (r *Rules) HasBudget(condition func(*Limit) bool) bool {
 // HasAnyBudget reports whether any client or user has a budget. The Rules can be nil.
 func (r *Rules) HasAnyBudget() bool { return r != nil && (r.Exist() || r.UserBudgets.Exist()) }
 
-// HasPrice reports whether a model has one. The Rules can be nil.
+// HasPrice reports whether the Rules list a price for the model. The Rules can be nil.
 func (r *Rules) HasPrice(model string) bool {
 	if r == nil {
 		return false
@@ -75,8 +77,9 @@ func (r *Rules) HasPrice(model string) bool {
 
 const providerPrefix = "AIService/"
 
-// ModelOf returns the name under which the backend KIND/NAMESPACE/NAME/PORT counts: NAMESPACE/NAME, which is the same for a
-// model and its Service, or AIService/NAMESPACE/NAME.
+// ModelOf returns the model name under which usage is recorded for a backend named KIND/NAMESPACE/NAME/PORT. The result
+// is AIService/NAMESPACE/NAME for a provider. Otherwise it is NAMESPACE/NAME, which is the same for a model and its
+// Service.
 func ModelOf(backend string) string {
 	kind, rest, _ := strings.Cut(backend, "/")
 	namespace, rest, hasName := strings.Cut(rest, "/")
@@ -94,13 +97,13 @@ func ModelOf(backend string) string {
 // Period is a calendar day or month in UTC.
 type Period string
 
-// The periods are spelled as in the API.
+// These are the budget periods, spelled as in the TokenPolicy API.
 const (
 	Day   Period = "Day"
 	Month Period = "Month"
 )
 
-// Start returns the first moment of the period that has a time.
+// Start returns the start of the day or month that contains t.
 func (p Period) Start(t time.Time) time.Time {
 	if p == Day {
 		return t.UTC().Truncate(24 * time.Hour)
@@ -109,7 +112,7 @@ func (p Period) Start(t time.Time) time.Time {
 	return time.Date(year, month, 1, 0, 0, 0, 0, time.UTC)
 }
 
-// End returns the Start of the period after the one that has a time.
+// End returns the end of the day or month that contains t, which is the start of the next period.
 func (p Period) End(t time.Time) time.Time {
 	if p == Day {
 		return p.Start(t).AddDate(0, 0, 1)
@@ -117,30 +120,32 @@ func (p Period) End(t time.Time) time.Time {
 	return p.Start(t).AddDate(0, 1, 0)
 }
 
-// Limit is what a client or a user can use in a period. Cost or Tokens can be zero, which is no limit.
+// Limit is the cost and the number of tokens that a client or a user may use per period. A zero Cost or Tokens means
+// that this quantity is not limited.
 type Limit struct {
 	Per    Period `json:"per"`
 	Cost   Money  `json:"cost,omitzero"`
 	Tokens int64  `json:"tokens,omitempty"`
-	// OnLimit is reject or warn.
+	// OnLimit is the action to take when the limit is reached: "reject" or "warn".
 	OnLimit string `json:"onLimit"`
 }
 
-// Rejects reports whether requests past the limit are refused. The Limit can be nil.
+// Rejects reports whether requests that exceed the limit are rejected. The Limit can be nil.
 func (l *Limit) Rejects() bool { return l != nil && l.OnLimit != "warn" }
 
-// IsInMoney reports whether the limit depends on prices.
+// IsInMoney reports whether the Limit restricts cost, and therefore depends on prices.
 func (l *Limit) IsInMoney() bool { return !l.Cost.IsZero() }
 
-// CostIsSpent reports whether no money is left.
+// CostIsSpent reports whether there is a cost limit and spent has reached it.
 func (l *Limit) CostIsSpent(spent Totals) bool {
 	return l.IsInMoney() && spent.Cost.Compare(l.Cost) >= 0
 }
 
-// TokensAreSpent reports whether no token is left.
+// TokensAreSpent reports whether there is a token limit and spent has reached it.
 func (l *Limit) TokensAreSpent(spent Totals) bool { return l.Tokens > 0 && spent.Tokens() >= l.Tokens }
 
-// Ratio returns how much of the limit is spent, where 1 is all of it.
+// Ratio returns the fraction of the limit that has been spent, where 1 means all of it. If both cost and tokens are
+// limited, it returns the larger fraction.
 func (l *Limit) Ratio(spent Totals) (ratio float64) {
 	if l.IsInMoney() {
 		ratio = spent.Cost.approximate() / l.Cost.approximate()
@@ -151,25 +156,25 @@ func (l *Limit) Ratio(spent Totals) (ratio float64) {
 	return ratio
 }
 
-// Totals are the sums of some requests.
+// Totals contains the count, the tokens and the cost of a set of requests.
 type Totals struct {
 	Requests int64 `json:"requests"`
 	Input    int64 `json:"input"`
-	// Cached is a part of Input.
+	// Cached is the number of Input tokens that were served from a cache.
 	Cached int64 `json:"cached"`
 	Output int64 `json:"output"`
 	Cost   Money `json:"cost"`
 }
 
-// Tokens returns what counts against a limit of tokens.
+// Tokens returns the number of input and output tokens, which is what counts against a token limit.
 func (t Totals) Tokens() int64 { return t.Input + t.Output }
 
-// Plus returns the sum.
+// Plus returns the field-by-field sum of t and o.
 func (t Totals) Plus(o Totals) Totals {
 	return Totals{add(t.Requests, o.Requests), add(t.Input, o.Input), add(t.Cached, o.Cached), add(t.Output, o.Output), t.Cost.Plus(o.Cost)}
 }
 
-// Minus returns by how much each number exceeds the other one, or zero.
+// Minus returns the field-by-field difference of t and o. A field that would be negative is zero.
 func (t Totals) Minus(o Totals) Totals {
 	return Totals{max(0, t.Requests-o.Requests), max(0, t.Input-o.Input), max(0, t.Cached-o.Cached), max(0, t.Output-o.Output), t.Cost.Minus(o.Cost)}
 }

@@ -9,15 +9,16 @@ import (
 )
 
 const (
-	// MaxUserName is the most bytes that a key, a header or a claim can have as the name of a user.
+	// MaxUserName is the maximum length, in bytes, of a user name from an API key, a header or a token claim.
 	MaxUserName = 256
-	// MaxUsers is how many users of one client are counted by their names in a month.
+	// MaxUsers is the maximum number of users per client whose usage is tracked individually in one month.
 	MaxUsers = 10_000
-	// OtherUsers stands for all further users of a client, who share one row and one budget.
+	// OtherUsers is the user name for all of a client's users beyond MaxUsers, who share one row and one budget.
 	OtherUsers = "(others)"
 )
 
-// CheckUserName returns why a text cannot name a user, or nil. The error continues a sentence about the name.
+// CheckUserName returns an error if name is not allowed as a user name. The error text is a predicate, such as "is 300
+// bytes long", to which the caller adds a subject.
 func CheckUserName(name string) error {
 	switch {
 	case len(name) > MaxUserName:
@@ -60,16 +61,16 @@ func TrimUser(name string) string {
 
 func isUpperASCII(r rune) bool { return 'A' <= r && r <= 'Z' }
 
-// isEmailAddress accepts LOCAL@DOMAIN without the characters that RFC 5322 allows only in quotes. That excludes display names
-// and URLs. The domain needs no dot, as in the address alice@corp.
+// isEmailAddress reports whether name has the form LOCAL@DOMAIN, without the characters that RFC 5322 allows only in
+// quotes. That excludes display names and URLs. The domain does not need a dot, as in the address alice@corp.
 func isEmailAddress(name string) bool {
 	local, domain, _ := strings.Cut(name, "@")
 	isExcluded := func(r rune) bool { return r <= ' ' || strings.ContainsRune(`"(),:;<>@[\]`, r) }
 	return local != "" && domain != "" && !strings.ContainsFunc(local, isExcluded) && !strings.ContainsFunc(domain, isExcluded)
 }
 
-// placeholder matches a variable of a template, a shell or Kubernetes. Within a longer name, it matches only forms such as
-// {{USER_ID}}, because a real address can contain braces, and its owner must not escape the user budget.
+// placeholder matches an unexpanded template, shell or Kubernetes variable. Within a longer name, it matches only forms
+// such as {{USER_ID}}, because a real address can contain braces, and its owner must not escape the user budget.
 var placeholder = regexp.MustCompile(`^(\{\{.*\}\}|\$\{.*\}|\$\(.*\)|\$[A-Z_][A-Z0-9_]*|%[A-Z_][A-Z0-9_]*%)$|\{\{[A-Z]+_[A-Z0-9_]+\}\}`)
 
 // NamesNobody reports whether a name is blank, or is a placeholder that its sender failed to expand, such as
@@ -79,17 +80,19 @@ func NamesNobody(name string) bool {
 	return name == "" || strings.ContainsAny(name, "{$%") && placeholder.MatchString(name)
 }
 
-// UserClaims lists, by NAMESPACE/NAME of a policy, the issuers whose users are named by a claim other than sub. A recorded name
-// does not show which claim it came from, so only the configuration can tell whether its case matters.
+// UserClaims maps a policy's NAMESPACE/NAME to the OIDC issuers whose user names come from a claim other than sub. A
+// recorded name does not show which claim it came from, so only the configuration can tell whether the name is
+// case-sensitive.
 type UserClaims map[string][]string
 
-// Canonical is CanonicalUser for a name in usage data, which can also be ISSUER#VALUE or ISSUER?sub=SUBJECT. foundBy is the policy
-// that identified the user.
+// Canonical returns the canonical form of a user name in usage data. It is like CanonicalUser, but also handles names
+// from OIDC tokens, which have the form ISSUER#VALUE or ISSUER?sub=SUBJECT. foundBy is the policy that identified the
+// user.
 func (c UserClaims) Canonical(foundBy, name string) string {
 	if !strings.HasPrefix(name, "https://") && !strings.HasPrefix(name, "http://") {
 		return CanonicalUser(name)
 	}
-	issuer, value, _ := strings.Cut(name, "#") // The URL of an issuer has no fragment.
+	issuer, value, _ := strings.Cut(name, "#") // An issuer's URL has no fragment, so the first # is the separator.
 	if !slices.Contains(c[foundBy], issuer) {
 		return name
 	}

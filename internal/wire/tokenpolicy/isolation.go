@@ -1,8 +1,8 @@
 package tokenpolicy
 
-// CacheIsolationFilter is the name of the filter that isolates prefix caches. Its configuration is a CacheIsolation in JSON, and
-// its secret is the Gateway's key for cache salts. A proxy Pod of an older release lacks the filter, so it closes the route
-// instead of serving it from a shared cache.
+// CacheIsolationFilter is the name of the filter that isolates prefix caches. Its configuration is a CacheIsolation in
+// JSON, and its secret is the Gateway's key for cache salts. A proxy Pod of an older release lacks the filter, so it
+// rejects the route's requests instead of serving them from a shared cache.
 const CacheIsolationFilter = "token-policy-cache-isolation"
 
 // These are the values of spec.cacheIsolation that enable isolation.

@@ -5,28 +5,30 @@ import (
 	"slices"
 )
 
-// Issuer is one whose tokens a policy accepts.
+// Issuer is an OIDC issuer whose tokens a policy accepts.
 type Issuer struct {
-	// URL is the claim iss.
+	// URL is the issuer's URL, which must match the token's iss claim.
 	URL           string   `json:"url"`
 	Audiences     []string `json:"audiences"`
 	ClientClaim   string   `json:"clientClaim"`
 	AllowUnlisted bool     `json:"allowUnlisted,omitempty"`
-	// AudienceClaim has one of the Audiences. Without it, that claim is aud.
+	// AudienceClaim names the claim that must contain one of the Audiences. If it is empty, the aud claim is used.
 	AudienceClaim string `json:"audienceClaim,omitempty"`
 	// UserClaim is the claim that names the user. If UserClaim is empty, the claim sub names the user.
 	UserClaim string `json:"userClaim,omitempty"`
-	// Clients have the order of the policy: a token belongs to the first that has one of its values.
+	// Clients lists the clients in the policy's order. A token belongs to the first client that lists one of the values
+	// in the token's ClientClaim.
 	Clients []ListedClient `json:"clients,omitempty"`
 
-	// KeySetID names the keys, which all policies share that reach the issuer in the same way. It is empty if the policy may
-	// not have them.
+	// KeySetID identifies the issuer's key set, which is shared by all policies that connect to the issuer in the same
+	// way. It is empty if the policy is not allowed to use the keys.
 	KeySetID string `json:"keySetID"`
-	// KeySet has the public keys, as package jwks writes them. It is empty until they have been fetched.
+	// KeySet contains the issuer's public keys, as encoded by package jwks. It is empty until the keys have been
+	// fetched.
 	KeySet json.RawMessage `json:"keySet,omitempty"`
 }
 
-// HasOwnAudienceClaim reports whether the audience is in another claim than aud.
+// HasOwnAudienceClaim reports whether the issuer's tokens carry their audience in a claim other than aud.
 func (i *Issuer) HasOwnAudienceClaim() bool { return i.AudienceClaim != "" && i.AudienceClaim != "aud" }
 
 // NamesUsersBySubject reports whether user names come from the claim sub, which OpenID Connect defines as case-sensitive.
@@ -37,19 +39,21 @@ func (c *Config) HasUserClaim() bool {
 	return slices.ContainsFunc(c.Issuers, func(i Issuer) bool { return i.UserClaim != "" })
 }
 
-// issuerFields is an Issuer without its methods for JSON.
+// issuerFields has the fields of Issuer but not its JSON methods, so that those methods do not call themselves.
 type issuerFields Issuer
 
-// encodedIssuer is an Issuer in JSON. A data plane of 0.5.0 would overlook an AudienceClaim, and accept tokens by their claim aud.
-// So such an issuer has its keys under names that this data plane does not know. It then refuses all tokens of the issuer, while
-// API keys and other issuers keep working, which a filter that closes the route would not allow.
+// encodedIssuer is the JSON form of an Issuer. A proxy Pod of release 0.5.0 would ignore AudienceClaim, and accept
+// tokens based on their aud claim. An issuer with its own AudienceClaim therefore stores its keys in fields that
+// release 0.5.0 does not know. Such a Pod then rejects all of the issuer's tokens, while API keys and other issuers
+// keep working. A marker filter would block the whole route instead.
 type encodedIssuer struct {
 	issuerFields
 	HiddenKeySetID string          `json:"audienceClaimKeySetID,omitempty"`
 	HiddenKeySet   json.RawMessage `json:"audienceClaimKeySet,omitempty"`
 }
 
-// MarshalJSON implements json.Marshaler.
+// MarshalJSON implements json.Marshaler. If the issuer has its own audience claim, it hides the keys from earlier
+// releases (see encodedIssuer).
 func (i Issuer) MarshalJSON() ([]byte, error) {
 	e := encodedIssuer{issuerFields: issuerFields(i)}
 	if i.HasOwnAudienceClaim() {
@@ -59,7 +63,7 @@ func (i Issuer) MarshalJSON() ([]byte, error) {
 	return json.Marshal(e)
 }
 
-// UnmarshalJSON implements json.Unmarshaler.
+// UnmarshalJSON implements json.Unmarshaler. It restores the keys that MarshalJSON has hidden from earlier releases.
 func (i *Issuer) UnmarshalJSON(text []byte) error {
 	var e encodedIssuer
 	if err := json.Unmarshal(text, &e); err != nil {
@@ -72,7 +76,7 @@ func (i *Issuer) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// ListedClient has the values of the ClientClaim that belong to a client.
+// ListedClient is a client's name, with the values of the issuer's ClientClaim that identify this client.
 type ListedClient struct {
 	Name   string   `json:"name"`
 	Values []string `json:"values"`

@@ -10,26 +10,28 @@ import (
 	"time"
 )
 
-// Keys has the name of a client for the Hash of each API key.
+// Keys maps the Hash of each API key to the name of its client.
 //
-// A key that expires has two entries: its hash without a client, and "HASH until TIME" with the client. So a data plane of 0.4.0,
-// which would accept it for ever, refuses it, and still keeps it from the routes of other teams.
+// A key that expires has two entries: its hash with an empty client, and "HASH until TIME" with the client. A proxy Pod
+// of release 0.4.0, which would otherwise accept the key forever, therefore rejects it, and still keeps it from
+// reaching the routes of other teams.
 //
-// What else data planes learn of a key is in a further entry, in the form of a Key's line. Releases before 0.7.0 take that entry
-// for a hash that no key has.
+// Any other details of a key are in an additional entry, whose map key has the format of Key.Line. Releases before
+// 0.7.0 treat that entry as a hash that matches no API key.
 type Keys map[string]string
 
 const until = " until "
 
-// Hash is what data planes get in the place of a key. The time that it takes to look a hash up says nothing about the keys.
+// Hash returns the SHA-256 hash that proxy Pods receive instead of an API key. The time that it takes to look up a hash
+// reveals nothing about the keys.
 func Hash(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:])
 }
 
-// Add adds the key of a client.
+// Add adds the entries for one of a client's API keys.
 func (k Keys) Add(client string, key Key) {
-	// Ends is cut to its usual length, because it can be written by hand, and goes into each line of the access log.
+	// Truncate Ends to its usual length, because users can write it by hand, and it appears in every access log line.
 	details := Key{Hash: key.Hash, Ends: key.Ends[max(0, len(key.Ends)-endsLength):], User: key.User, ForUsers: key.ForUsers}
 	if details != (Key{Hash: key.Hash}) {
 		k[details.Line()] = client
@@ -42,8 +44,8 @@ func (k Keys) Add(client string, key Key) {
 	k[key.Hash+until+formatTime(key.Expires)] = client
 }
 
-// TakeDetails leaves each key with one entry, which has its client. It returns by hash the Expires, Ends, User and ForUsers of the
-// keys that have any of these.
+// TakeDetails removes the additional entries from k, so that each API key has a single entry that maps its hash to its
+// client. It returns the Expires, Ends, User and ForUsers of the keys that have any of these details, keyed by hash.
 func (k Keys) TakeDetails() (map[string]Key, error) {
 	details := map[string]Key{}
 	for entry, client := range k {
@@ -74,8 +76,8 @@ func (k Keys) TakeDetails() (map[string]Key, error) {
 	return details, nil
 }
 
-// ReadKeys returns the keys in the data of a Secret, and why it has left out others. One mistake must not lock out all
-// clients. No problem has the text of a key, or the name of a user.
+// ReadKeys parses the API keys in a Secret's data. It skips invalid or conflicting keys and describes them in problems,
+// because one mistake must not lock out all clients. The problems never contain a key or a user name.
 func ReadKeys(data map[string][]byte) (keys Keys, problems []string) {
 	type ownedKey struct {
 		client string

@@ -16,23 +16,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// Key is a line in the Secret of a policy. That is either the key itself, or
+// Key is an API key, as described by one line in a policy's Secret. The line is either the plain key, or
 //
 //	sha256 HASH ends=9f3a created=2026-12-29T10:00:00Z expires=2027-03-29T10:00:00Z user=alice
 //
-// where all that follows the hash is optional. No release has accepted a key with a space, so the two forms cannot be mistaken
-// for each other, and an earlier release does not take such a line for a key.
+// where everything after the hash is optional. No release has ever accepted a key that contains a space, so the two
+// forms cannot be confused, and an earlier release does not mistake such a line for a plain key.
 type Key struct {
 	Hash string
-	// Ends has the last characters of the key, by which people recognise it. It can be empty.
+	// Ends contains the last characters of the key, which help people recognize it. It can be empty.
 	Ends string
-	// Created is zero if it is not known, and Expires for a key that never does.
+	// Created is zero if the creation time is unknown. Expires is zero if the key never expires.
 	Created, Expires time.Time
-	// User is the person within the client who has the key, as the line spells it. It can be empty.
+	// User is the name of the client's user who owns the key, spelled as in the line. It can be empty.
 	User string
-	// ForUsers says that the key is an application's, which names the user of each request in a header. Such a key has no User.
+	// ForUsers is true if the key belongs to an application that identifies the user of each request in a header. Such
+	// a key has no User.
 	ForUsers bool
-	// IsPlain says that the line is the key itself.
+	// IsPlain is true if the line contains the plain key instead of its hash.
 	IsPlain bool
 }
 
@@ -40,11 +41,13 @@ const (
 	hashedForm = "sha256"
 	forUsers   = "for-users"
 	endsLength = 4
-	// minLengthWithEnds keeps Ends from giving away much of a short key.
+	// minLengthWithEnds is the minimum length of a key for which Ends is recorded, so that Ends does not reveal too
+	// much of a short key.
 	minLengthWithEnds = 20
 )
 
-// These continue a sentence about a key, and have none of its text.
+// These errors are predicates to which the caller adds a subject, such as "a key of the entry". They never quote the
+// key.
 var (
 	errPlain = errors.New("contains a space or a character that is not printable ASCII; write one key on each line, and nothing else; " +
 		"kubectl gangway key create can give a key a user or an expiry")
@@ -55,7 +58,8 @@ var (
 	errTwoUsers  = errors.New("has both user= and for-users; keep user= for a person, or for-users for an application that identifies its users")
 )
 
-// NewKey returns what a Secret keeps of a key.
+// NewKey returns the Key to store in a Secret for a plain API key: its hash and, if the key is long enough, its last
+// characters.
 func NewKey(text string) Key {
 	key := Key{Hash: Hash(text)}
 	if len(text) >= minLengthWithEnds {
@@ -64,7 +68,7 @@ func NewKey(text string) Key {
 	return key
 }
 
-// ParseKey reads one of the Lines that is no comment.
+// ParseKey parses one line of a Secret's entry, as returned by Lines. The line must not be a comment.
 func ParseKey(line string) (Key, error) {
 	if words := strings.Fields(line); len(words) > 1 && words[0] == hashedForm {
 		return parseHashed(words[1], words[2:])
@@ -77,7 +81,8 @@ func ParseKey(line string) (Key, error) {
 	return key, nil
 }
 
-// parseHashed refuses what it does not know: a misspelled expiry must not give a key that never expires.
+// parseHashed parses the hash and the attributes of a key's line. It rejects unknown attributes, because a misspelled
+// expiry must not result in a key that never expires.
 func parseHashed(hash string, attributes []string) (Key, error) {
 	sum, err := hex.DecodeString(hash)
 	if err != nil || len(sum) != sha256.Size {
@@ -126,7 +131,7 @@ func parseUser(text string) (string, error) {
 
 func parseTime(text string) (time.Time, error) {
 	t, err := time.Parse(time.RFC3339, text)
-	// The zero time would mean never, and formatTime has four digits for a year.
+	// Reject year 1, because the zero time means "never", and years after 9999, because formatTime writes four digits.
 	if year := t.UTC().Year(); err != nil || year <= 1 || year > 9999 {
 		return time.Time{}, errTime
 	}
@@ -135,7 +140,7 @@ func parseTime(text string) (time.Time, error) {
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-// Line returns the form with the hash, also for a plain key.
+// Line formats the key as a line for a Secret. It uses the hashed form even for a plain key.
 func (k Key) Line() string {
 	line := hashedForm + " " + k.Hash
 	if k.Ends != "" {
@@ -156,17 +161,20 @@ func (k Key) Line() string {
 	return line
 }
 
-// HasSameUser reports whether requests with two keys of a client count for the same user.
+// HasSameUser reports whether requests with k and with other, two keys of the same client, are attributed to the same
+// user.
 func (k Key) HasSameUser(other Key) bool {
 	return spending.SameUser(k.User, other.User) && k.ForUsers == other.ForUsers
 }
 
-// ExpiresBefore reports whether the key expires before a time, where zero means never.
+// ExpiresBefore reports whether the key expires before t. A zero t means never, so every key with an expiry expires
+// before it.
 func (k Key) ExpiresBefore(t time.Time) bool {
 	return !k.Expires.IsZero() && (t.IsZero() || k.Expires.Before(t))
 }
 
-// Lines splits an entry that any editor or shell has written, and leaves out blank lines.
+// Lines splits a Secret's entry into trimmed, non-blank lines. It accepts the byte order marks, UTF-16 and line endings
+// that editors and shells can produce.
 func Lines(entry []byte) (all []string) {
 	text, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), entry) // Invalid characters are replaced.
 	for line := range strings.FieldsFuncSeq(string(text), func(r rune) bool { return r == '\n' || r == '\r' }) {
@@ -178,5 +186,6 @@ func Lines(entry []byte) (all []string) {
 	return all
 }
 
-// IsComment reports whether one of the Lines is ignored: a key that was commented out must not become another key.
+// IsComment reports whether a line returned by Lines is a comment. Comments are ignored, so that a key that was
+// commented out does not become a different valid key.
 func IsComment(line string) bool { return line[0] == '#' }

@@ -6,24 +6,28 @@ import (
 	"slices"
 )
 
-// A data plane gets a changed policy before the routes that name its AllowedClientsFilter. In between, a release before 0.6.0
-// would apply the rest of the edit, such as the removal of the route's own keys, and overlook the AllowedClients. All releases
-// close the routes of a policy that they cannot read, so a private policy has a member of a type that they do not expect.
+// A proxy Pod receives a changed policy before the routes that refer to its AllowedClientsFilter. In the meantime, a
+// release before 0.6.0 would ignore AllowedClients but apply the rest of the edit, such as the removal of the route's
+// own keys. All releases block the routes of a policy that they cannot parse, so a private policy contains a JSON field
+// with a type that earlier releases do not expect.
 
-// keysBarrier begins the secret of a private policy. Earlier releases expect a string for each member.
+// keysBarrier is the start of a private policy's JSON secret. Earlier releases expect every value to be a string, so
+// they report an error for the boolean.
 const keysBarrier = `{"private":true,`
 
-// CloseForEarlierReleases returns a policy and its secret in a form that only data planes which enforce AllowedClients can read.
+// CloseForEarlierReleases returns a policy and its secret in a form that only proxy Pods that enforce AllowedClients
+// can parse. Earlier releases therefore block the policy's routes.
 func CloseForEarlierReleases(c Config, secret []byte) (Config, []byte) {
 	if hasKeys := len(secret) > len("{}"); hasKeys {
-		// Earlier releases still learn the keys that follow, and keep them from the models of other teams.
+		// Earlier releases still decode the keys after the barrier, and keep those keys from reaching the models of
+		// other teams.
 		return c, slices.Concat([]byte(keysBarrier), secret[1:])
 	}
 	c.Barrier = "private"
 	return c, secret
 }
 
-// ParseKeys reads the secret of a Filter.
+// ParseKeys parses the secret of a TokenPolicy's Filter. It skips the prefix that CloseForEarlierReleases adds.
 func ParseKeys(secret []byte) (keys Keys, err error) {
 	if rest, isPrivate := bytes.CutPrefix(secret, []byte(keysBarrier)); isPrivate {
 		secret = slices.Concat([]byte("{"), rest)

@@ -1,4 +1,4 @@
-// Package tokenpolicy has the form in which data planes get a TokenPolicy.
+// Package tokenpolicy defines the format in which the control plane sends a TokenPolicy and its API keys to proxy Pods.
 package tokenpolicy
 
 import (
@@ -7,11 +7,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// Filter is the name of the filter. Its configuration is a Config in JSON, and its secret Keys in JSON.
+// Filter is the name of the filter that enforces a TokenPolicy. Its configuration is a Config, and its secret is a Keys
+// map, both as JSON.
 const Filter = "token-policy"
 
-// A data plane ignores the members of a Config that it does not know. So a policy with such a guard has one of these filters too.
-// They are empty, and only say what a data plane must be able to do: one that lacks a filter of a route closes the route.
+// A proxy Pod ignores the Config fields that it does not know. So a policy that uses one of these access restrictions
+// also gets the matching marker filter. The markers are empty, and only state what a proxy Pod must support: a Pod that
+// lacks one of a route's filters rejects the route's requests.
 const (
 	JWTFilter            = "token-policy-jwt"
 	ModelsFilter         = "token-policy-models"
@@ -20,7 +22,7 @@ const (
 	AllowedClientsFilter = "token-policy-allowed-clients"
 )
 
-// The values of Config.Scope and Config.OnLimit.
+// These are the values of Config.Scope and Config.OnLimit.
 const (
 	ScopeAPIKey = "apiKey"
 	ScopeModel  = "model"
@@ -31,10 +33,11 @@ const (
 	Warn   = "warn"
 )
 
-// Config is the spec with its defaults.
+// Config is a TokenPolicy's spec, with defaults applied, as proxy Pods receive it.
 type Config struct {
-	// APIKeys says that requests need a key or a token. It is also set for a policy with only tokens: a data plane of 0.4.0 gets
-	// the Config before the routes that close, and must refuse requests in between.
+	// APIKeys is true if requests need an API key or an OIDC token. It is set even if the policy accepts only OIDC
+	// tokens, because a proxy Pod of release 0.4.0 receives the Config before the route update that blocks the routes,
+	// and must reject requests in the meantime.
 	APIKeys              bool    `json:"apiKeys,omitempty"`
 	TokensPerMinute      int64   `json:"tokensPerMinute,omitempty"`
 	TokensPerHour        int64   `json:"tokensPerHour,omitempty"`
@@ -46,36 +49,39 @@ type Config struct {
 	QueueSeconds         int32   `json:"queueSeconds,omitempty"`
 	ReservedOutputTokens int32   `json:"reservedOutputTokens,omitempty"`
 
-	// Issuers are those whose tokens are accepted beside the API keys.
+	// Issuers lists the OIDC issuers whose tokens are accepted in addition to the API keys.
 	Issuers []Issuer `json:"issuers,omitempty"`
 
-	// Terms hold for the clients that are not in Clients.
+	// Terms contains the defaults for all clients. Entries in Clients override them.
 	Terms
 	Clients map[string]Terms `json:"clients,omitempty"`
-	// ClientRates has the clients with limits of their own. Data planes of 0.3.0 ignore it, and apply the limits above to all.
+	// ClientRates contains the rate limits of the clients that have their own. Proxy Pods of release 0.3.0 ignore it,
+	// and apply the policy's limits to all clients.
 	ClientRates map[string]Rates `json:"clientRates,omitempty"`
-	// Models has the names that a client can ask for. Clients without an entry can ask for all.
+	// Models maps a client to the model names that it may request. A client without an entry may request any model.
 	Models map[string][]string `json:"models,omitempty"`
-	// UserHeaders has, by client, the header that names the user of a request whose Key is ForUsers.
+	// UserHeaders maps a client to the header that identifies the user in requests whose Key has ForUsers set.
 	UserHeaders map[string]string `json:"userHeaders,omitempty"`
 
-	// AllowedClients are the only clients for which the routes exist. It is nil unless the policy is private.
+	// AllowedClients lists the only clients that can see and use the policy's routes. It is nil unless the policy is
+	// private.
 	AllowedClients []string `json:"allowedClients,omitzero"`
-	// Barrier is set by CloseForEarlierReleases. Their parser ignores case, and fails on this string in the place of APIKeys.
+	// Barrier makes the Config unreadable for earlier releases, and is set by CloseForEarlierReleases. Their JSON
+	// parser ignores case, so it fails when it decodes this string into the boolean APIKeys.
 	Barrier string `json:"APIKEYS,omitempty"`
 
-	// Spending is nil unless the policy keeps usage.
+	// Spending contains the policy's prices and budgets. It is nil unless the policy records usage.
 	Spending *spending.Rules `json:"spending,omitempty"`
 }
 
-// Rates are the limits of one client. Where one is 0, the limit of the policy applies.
+// Rates are one client's own rate limits. If a field is 0, the policy's limit applies.
 type Rates struct {
 	TokensPerMinute   int64 `json:"tokensPerMinute,omitempty"`
 	TokensPerHour     int64 `json:"tokensPerHour,omitempty"`
 	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 }
 
-// WithRates returns a copy that has the limits of one client.
+// WithRates returns a copy of the Config in which a client's own rate limits override the policy's limits.
 func (c *Config) WithRates(own Rates) Config {
 	result := *c
 	result.TokensPerMinute = cmp.Or(own.TokensPerMinute, c.TokensPerMinute)
@@ -84,23 +90,24 @@ func (c *Config) WithRates(own Rates) Config {
 	return result
 }
 
-// LimitsAnyClient is like Limits, but also counts the limits that only single clients have.
+// LimitsAnyClient reports whether any client has a rate limit, either from the policy as a whole or from ClientRates.
 func (c *Config) LimitsAnyClient() bool { return c.Limits() || len(c.ClientRates) > 0 }
 
-// Terms can differ between the clients of a policy.
+// Terms contains the queue priority and the concurrency limit, which a policy can set for each client.
 type Terms struct {
-	// Priority is nil if the policy leaves it to others.
+	// Priority is the queue priority of the client's requests. It is nil if the policy leaves the priority to other
+	// policies.
 	Priority        *int32 `json:"priority,omitempty"`
 	MaxOpenRequests int32  `json:"maxOpenRequests,omitempty"`
 }
 
-// TermsOf returns the terms that hold for a client.
+// TermsOf returns the Terms for a client: its own values where they are set, and otherwise the policy's defaults.
 func (c *Config) TermsOf(client string) Terms {
 	own := c.Clients[client]
 	return Terms{cmp.Or(own.Priority, c.Priority), cmp.Or(own.MaxOpenRequests, c.MaxOpenRequests)}
 }
 
-// LimitsOpenRequests reports whether any client has such a limit.
+// LimitsOpenRequests reports whether the policy limits the number of concurrent requests for any client.
 func (c *Config) LimitsOpenRequests() bool {
 	for _, own := range c.Clients {
 		if own.MaxOpenRequests > 0 {
@@ -110,8 +117,8 @@ func (c *Config) LimitsOpenRequests() bool {
 	return c.MaxOpenRequests > 0
 }
 
-// LimitsTokens reports whether there is a limit of tokens.
+// LimitsTokens reports whether the policy has a per-minute or per-hour token limit.
 func (c *Config) LimitsTokens() bool { return c.TokensPerMinute > 0 || c.TokensPerHour > 0 }
 
-// Limits reports whether there is a limit of tokens or requests for a period.
+// Limits reports whether the policy has a rate limit on tokens or requests. It ignores ClientRates.
 func (c *Config) Limits() bool { return c.LimitsTokens() || c.RequestsPerMinute > 0 }

@@ -1,13 +1,15 @@
 // Package valkeyerror lists the reasons why a proxy Pod cannot use Valkey for rate limits.
 //
-// A data plane reports a reason instead of its error. The text of an error can quote a password, and has port numbers that
-// change with each attempt, whereas the status of a policy is for other teams to read and must come to rest.
+// A proxy Pod reports a reason instead of the error itself. An error's text can quote a password, and contains port
+// numbers that change with each attempt, whereas a policy's status is readable by other teams and must not keep
+// changing.
 package valkeyerror
 
-// Reason is empty while the store works. Leases store the values, and conditions show them.
+// Reason classifies why a proxy Pod cannot use Valkey. It is empty while Valkey works. The values are stored in Leases
+// and shown in conditions.
 type Reason string
 
-// Explain says what each Reason means.
+// These are the values of Reason. Explain describes each of them.
 const (
 	Unreachable     Reason = "Unreachable"
 	TLSFailed       Reason = "TLSFailed"
@@ -32,7 +34,7 @@ var explanations = map[Reason]string{
 	Other:           "a command failed; check that the server is Valkey, or Redis 6 or later, and that it allows scripts",
 }
 
-// Known returns Other for a Reason that this release does not have.
+// Known returns r, or Other if r is unknown to this release.
 func Known(r Reason) Reason {
 	if r != "" && explanations[r] == "" {
 		return Other
@@ -40,19 +42,22 @@ func Known(r Reason) Reason {
 	return r
 }
 
-// Explain returns what is wrong, and the way out.
+// Explain returns a description of the failure and how to fix it.
 func Explain(r Reason) string { return explanations[Known(r)] }
 
-// Commands are all that a data plane sends to a store, apart from AUTH. Limits alone need none of the second line.
+// Commands lists every command that a proxy Pod sends to Valkey, except AUTH. The commands on the second line are not
+// needed for rate limits alone.
 var Commands = []string{
 	"eval", "evalsha", "get", "set", "ttl", "time", "select", "asking",
 	"hget", "hset", "hscan", "exists", "del", "expire", "info",
 }
 
-// UsageAccess is what an access list for limits lacks for usage and budgets.
+// UsageAccess contains the ACL rules that a Valkey user needs for usage data and budgets, in addition to the rules for
+// rate limits.
 const UsageAccess = "~gangway:usage:* +hget +hset +hscan +exists +del +expire +info"
 
-// ExplainUsage is Explain for the commands of usage.
+// ExplainUsage returns a description of a failure to access usage data, and how to fix it. It differs from Explain only
+// for AccessDenied.
 func ExplainUsage(r Reason) string {
 	if r == AccessDenied {
 		return "the server denies access to usage data; add " + UsageAccess + " to the user's ACL, " +
@@ -61,10 +66,12 @@ func ExplainUsage(r Reason) string {
 	return Explain(r)
 }
 
-// Usage is what a data plane knows of the store as a place for usage. It is zero while no policy keeps any.
+// Usage describes how reliably Valkey keeps usage data, as seen by one proxy Pod. It is zero while no policy records
+// usage.
 type Usage struct {
 	Failure Reason `json:"failure,omitempty"`
-	// Volatile says that the server has neither an append-only file nor a replica, and Evicts that it removes keys when it is full.
+	// Volatile is true if the server has neither an append-only file nor a replica. Evicts is true if the server evicts
+	// keys when its memory is full.
 	Volatile bool `json:"volatile,omitempty"`
 	Evicts   bool `json:"evicts,omitempty"`
 }

@@ -1,4 +1,4 @@
-// Package valkeyurl parses the URL of the Valkey or Redis server through which data planes share their rate limits.
+// Package valkeyurl parses the URL of the Valkey or Redis server through which proxy Pods share their rate limits.
 package valkeyurl
 
 import (
@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// URL has the form redis://HOST[:PORT][/DATABASE][?timeout=DURATION].
+// URL is a parsed Valkey URL of the form redis://HOST[:PORT][/DATABASE][?timeout=DURATION].
 type URL struct {
-	// Address is HOST:PORT.
+	// Address is the server's HOST:PORT.
 	Address  string
 	TLS      bool
 	Database int
@@ -24,7 +24,7 @@ type URL struct {
 
 var usesTLS = map[string]bool{"redis": false, "valkey": false, "rediss": true, "valkeys": true}
 
-// Parse returns a URL, or the rule that the text breaks.
+// Parse parses a Valkey or Redis URL. Its error states the rule that the text violates.
 func Parse(text string) (URL, error) {
 	if strings.Contains(text, "@") {
 		return URL{}, errors.New("must not contain a username or password; put them in the Secret specified by the rateLimitStoreSecret parameter")
@@ -47,7 +47,7 @@ func Parse(text string) (URL, error) {
 
 var onlyTimeout = regexp.MustCompile(`^timeout=[^&]*$`)
 
-// Redact returns a URL that was refused without what may be a credential.
+// Redact masks the parts of a rejected URL that may contain a credential, so that the URL can be shown in a message.
 func Redact(text string) string {
 	if at := strings.LastIndex(text, "@"); at >= 0 {
 		text = "***" + text[at:]

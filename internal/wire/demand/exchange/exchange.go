@@ -1,7 +1,9 @@
-// Package exchange is the gRPC stream on which a data plane sends a demand.Report, and gets demand.Advice for each.
+// Package exchange implements the gRPC stream on which a proxy Pod sends each demand.Report and receives demand.Advice
+// in response.
 //
-// It is a stream so that it stays with the replica of the control plane that has the data plane's ADS stream, also while their
-// connection is being replaced. Its messages are JSON, in which a release ignores the fields of later ones.
+// A stream is used so that the exchange stays with the control plane replica that serves the Pod's ADS stream, even
+// while their connection is being replaced. The messages are JSON, so a release can ignore fields that later releases
+// add.
 package exchange
 
 import (
@@ -21,13 +23,14 @@ import (
 const (
 	service = "gangway.gateway.v1.Load"
 	method  = "Exchange"
-	// maxRequests is more than any data plane has, and keeps sums from overflowing.
+	// maxRequests is the largest number that a report may contain. It exceeds any real request count, and keeps sums
+	// from overflowing.
 	maxRequests = 1 << 30
 )
 
-// Message is what a data plane sends.
+// Message is the load report and state that a proxy Pod sends to the control plane.
 type Message struct {
-	// Node is the same as in ADS: NAMESPACE/GATEWAY/POD.
+	// Node is the proxy Pod's xDS node ID, as in ADS: NAMESPACE/GATEWAY/POD.
 	Node   string        `json:"node"`
 	Report demand.Report `json:"report"`
 	// ValkeyFailure says why the proxy Pod cannot use Valkey for rate limits.
@@ -38,7 +41,7 @@ type Message struct {
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
 }
 
-// Validate returns an error if a number cannot be one of requests.
+// Validate returns an error if any count in the report is negative or implausibly large.
 func (m *Message) Validate() error {
 	for backend, l := range m.Report {
 		var numbers []float64
@@ -71,13 +74,14 @@ func (m *Message) Validate() error {
 	return nil
 }
 
-// Advisor is the control plane's side.
+// Advisor is the control plane's side of the exchange. It computes the response to a proxy Pod's Message.
 type Advisor interface {
-	// Advise returns the Report of a data plane by model, without what its Gateway does not route to, and the answer to it.
+	// Advise returns the proxy Pod's Report keyed by model, and the Advice to send back. The returned Report omits the
+	// backends to which the Pod's Gateway does not route.
 	Advise(ctx context.Context, m *Message) (byModel demand.Report, advice demand.Advice, err error)
 }
 
-// Stream is either end.
+// Stream is the client or the server end of the gRPC stream.
 type Stream struct {
 	grpc interface {
 		SendMsg(any) error
@@ -85,7 +89,7 @@ type Stream struct {
 	}
 }
 
-// Send sends a Message or demand.Advice.
+// Send sends a Message or a demand.Advice as JSON.
 func (s Stream) Send(value any) error {
 	text, err := json.Marshal(value)
 	if err != nil {
@@ -94,7 +98,7 @@ func (s Stream) Send(value any) error {
 	return s.grpc.SendMsg(wrapperspb.Bytes(text))
 }
 
-// Receive reads a Message or demand.Advice.
+// Receive decodes the next Message or demand.Advice into value.
 func (s Stream) Receive(value any) error {
 	var text wrapperspb.BytesValue
 	if err := s.grpc.RecvMsg(&text); err != nil {
@@ -103,13 +107,13 @@ func (s Stream) Receive(value any) error {
 	return json.Unmarshal(text.GetValue(), value)
 }
 
-// Open starts a Stream, which ends with the context.
+// Open opens the client end of a Stream. The stream is closed when ctx is done.
 func Open(ctx context.Context, connection grpc.ClientConnInterface) (Stream, error) {
 	stream, err := connection.NewStream(ctx, &grpc.StreamDesc{StreamName: method, ClientStreams: true, ServerStreams: true}, "/"+service+"/"+method)
 	return Stream{stream}, err
 }
 
-// Register adds the service to a gRPC server.
+// Register adds the load exchange service to a gRPC server, which calls handle for each stream.
 func Register(r grpc.ServiceRegistrar, handle func(context.Context, Stream) error) {
 	r.RegisterService(&grpc.ServiceDesc{
 		ServiceName: service,
