@@ -43,7 +43,8 @@ func (h auditHost) destination() *auditlog.Destination {
 	return &auditlog.Destination{ID: string(h), Endpoint: otlpsettings.Endpoint{URL: "http://" + string(h)}, Headers: http.Header{"Authorization": {h.credential()}}}
 }
 
-// endpointFailure completes the sentence "The endpoint ...".
+// endpointFailure is a way in which the audit log's endpoint fails. Its value completes the sentence "The endpoint
+// ...".
 type endpointFailure string
 
 const (
@@ -80,16 +81,17 @@ type failureWindow struct {
 	failure endpointFailure
 }
 
-// auditEndpoint is the endpoint on all of its hosts. It remembers each export, and which proxy Pod sent it.
+// auditEndpoint simulates the audit log's OTLP endpoint on all of its hosts. It records each export, and which proxy
+// Pod sent it.
 type auditEndpoint struct {
 	*auditSettings
 	order      *turnstile
 	headersDir string
-	// published is the host in the configuration of the proxy Pods.
+	// published is the host that the proxy Pods are currently configured to export to.
 	published auditHost
 
 	mu sync.Mutex
-	// origin is the time 0 of the scenario. It is not set while the first proxy Pods start.
+	// origin is the clock time at which the scenario began. It is zero while the first proxy Pods start.
 	origin  time.Time
 	pods    map[int]*exportingPod
 	records map[string]*exportedRecord
@@ -103,28 +105,30 @@ type exportingPod struct {
 	exports          int
 	// firstConfirmed is when the endpoint first confirmed an export, and lastFailed is when an export last failed.
 	firstConfirmed, lastFailed time.Duration
-	// lockouts last from a probe that the endpoint refuses permanently until the next export that it confirms.
+	// lockouts are the periods from a probe that the endpoint rejects with a permanent error until the next export that
+	// it confirms.
 	lockouts []period
 }
 
-// exportedRecord is the history of the record of one request.
+// exportedRecord is the export history of one request's audit record.
 type exportedRecord struct {
-	// stored has each copy that the endpoint has kept.
+	// stored contains each copy of the record that the endpoint has kept.
 	stored []otlptest.Span
-	// confirmed is the time of the first confirmation, and lastSent is the time of the last export.
+	// confirmed is when the endpoint first confirmed the record, and lastSent is when the record was last exported.
 	confirmed, lastSent time.Duration
-	// wasRefused says that it was in an export that OTLP does not retry.
+	// wasRefused is true if the record was in an export that failed in a way that OTLP does not retry.
 	wasRefused bool
-	// isUnacceptable says that the endpoint has refused it alone, because of its size or its content.
+	// isUnacceptable is true if the endpoint rejected an export of only this record, because of its size or its
+	// content.
 	isUnacceptable bool
 }
 
-// reaction is what the endpoint does with an export.
+// reaction describes how the audit endpoint handles one export.
 type reaction struct {
 	// status is 0 if the endpoint sends no response.
 	status     int
 	retryAfter string
-	// stored is the number of spans that it keeps, from the first one on.
+	// stored is the number of spans that the endpoint keeps, counted from the start of the export.
 	stored       int
 	hangs        bool
 	blamesRecord bool
@@ -141,7 +145,8 @@ func newAuditEndpoint(t *testing.T, w *world) *auditEndpoint {
 	return e
 }
 
-// enableAuditLog gives a proxy Pod its own listener for each host, because a simulated connection does not show who opened it.
+// enableAuditLog configures a proxy Pod to export to the simulated audit endpoint. The Pod gets its own listener for
+// each host, because a simulated connection does not show which Pod opened it.
 func (w *world) enableAuditLog(t *testing.T, options *proxy.Options, pod int) {
 	e, listeners := w.audit, map[auditHost]string{}
 	e.locked(func() {
@@ -174,7 +179,8 @@ func (e *auditEndpoint) locked(f func()) {
 	f()
 }
 
-// now uses the simulated clock, because the time of the world stands still while a life waits for its recovery.
+// now returns the time since the scenario began. It reads the simulated clock, because world.now does not advance while
+// the test waits for the proxies to recover.
 func (e *auditEndpoint) now() time.Duration {
 	if e.origin.IsZero() {
 		return 0
@@ -182,21 +188,22 @@ func (e *auditEndpoint) now() time.Duration {
 	return time.Since(e.origin)
 }
 
-// begin starts the time of the scenario. The endpoint can be nil.
+// begin marks the current time as the start of the scenario. It does nothing if e is nil.
 func (e *auditEndpoint) begin() {
 	if e != nil {
 		e.locked(func() { e.origin = time.Now() })
 	}
 }
 
-// noteStop is called when a proxy Pod has finished its shutdown. The endpoint can be nil.
+// noteStop records that a proxy Pod has finished its shutdown. It does nothing if e is nil.
 func (e *auditEndpoint) noteStop(pod int) {
 	if e != nil {
 		e.locked(func() { e.pods[pod].stopped = e.now() })
 	}
 }
 
-// publish reports whether the operator has changed auditLogEndpoint since the last call. The endpoint can be nil.
+// publish updates the published host, and reports whether the operator has changed auditLogEndpoint since the last
+// call. It returns false if e is nil.
 func (e *auditEndpoint) publish(now time.Duration) (hasChanged bool) {
 	if e == nil {
 		return false
@@ -206,7 +213,7 @@ func (e *auditEndpoint) publish(now time.Duration) (hasChanged bool) {
 	return e.published != previous
 }
 
-// filters returns the part of the configuration that names the endpoint. The endpoint can be nil.
+// filters returns the filter that configures the proxy Pods with the published endpoint. It returns nil if e is nil.
 func (e *auditEndpoint) filters() []ir.Filter {
 	if e == nil {
 		return nil
@@ -214,7 +221,7 @@ func (e *auditEndpoint) filters() []ir.Filter {
 	return []ir.Filter{{Name: auditlog.Filter, Policy: "Gateway/" + gatewayName, Secret: e.published.destination().Encode()}}
 }
 
-// failureOf returns the current failure of a host, or "".
+// failureOf returns the current failure of a host, or "" if the host works.
 func (e *auditEndpoint) failureOf(host auditHost) endpointFailure {
 	now, move := e.now(), e.AuditMove
 	switch {
@@ -245,7 +252,7 @@ func (e *auditEndpoint) acceptsConnection(host auditHost, pod int) bool {
 
 func (e *auditEndpoint) serve(w http.ResponseWriter, r *http.Request, host auditHost, pod int) {
 	spans, err := otlptest.Read(r)
-	// Some real endpoints refuse empty exports, so this one always does.
+	// Some real endpoints reject empty exports, so the simulated endpoint always rejects them.
 	if err != nil || len(spans) == 0 {
 		w.WriteHeader(http.StatusBadRequest)
 		return
@@ -256,7 +263,7 @@ func (e *auditEndpoint) serve(w http.ResponseWriter, r *http.Request, host audit
 			e.wrongCredentials = append(e.wrongCredentials, fmt.Sprintf("proxy Pod %d sends %q to %s at %v", pod, got, host, e.now()))
 		}
 		v = e.decide(host, pod, spans, r.ContentLength)
-		if host != mistypedHost { // What a mistyped host responds must never excuse anything.
+		if host != mistypedHost { // A mistyped host's responses must never excuse a violation.
 			e.noteExport(e.pods[pod], spans, v)
 		}
 	})
@@ -299,7 +306,7 @@ func (e *auditEndpoint) decide(host auditHost, pod int, spans []otlptest.Span, s
 		return reaction{status: statusOfFailure[failure], retryAfter: strconv.Itoa(int(exportRetryAfter.Seconds()))}
 	case statusOfFailure[failure] != 0:
 		return reaction{status: statusOfFailure[failure]}
-	case failure == refusesConnections: // The export has used a connection from before the failure.
+	case failure == refusesConnections: // The export reused a connection that was opened before the failure.
 		return reaction{}
 	case failure == isSilent:
 		return reaction{hangs: true}
@@ -307,7 +314,7 @@ func (e *auditEndpoint) decide(host auditHost, pod int, spans []otlptest.Span, s
 		return reaction{status: http.StatusInternalServerError}
 	case failure == limitsSize && size > exportSizeLimit:
 		return reaction{status: http.StatusRequestEntityTooLarge, blamesRecord: true}
-	case slices.ContainsFunc(spans, isPoison): // A poison record outlasts its window.
+	case slices.ContainsFunc(spans, isPoison): // A poison record is rejected even after the failure's period has ended.
 		return reaction{status: http.StatusBadRequest, blamesRecord: true}
 	case failure == losesResponses:
 		return reaction{stored: len(spans)}
@@ -334,7 +341,7 @@ func (e *auditEndpoint) noteExport(p *exportingPod, spans []otlptest.Span, v rea
 		p.lastFailed = now
 	}
 	for i, span := range spans {
-		if span.Get("http.request.method") != http.MethodPost { // This is a probe, or the fetch of a background response.
+		if span.Get("http.request.method") != http.MethodPost { // The span belongs to a probe, or to the fetch of a background response.
 			continue
 		}
 		record := e.recordWithID(span.Get("gangway.request_id"))
@@ -356,15 +363,16 @@ func (e *auditEndpoint) recordWithID(id string) *exportedRecord {
 	return e.records[id]
 }
 
-// receipt says that an engine or a provider has received a request.
+// receipt records that an engine or a provider has received a request.
 type receipt struct {
 	backend string
 	at      time.Duration
-	// isEarly says that the endpoint had not yet confirmed any export of the request's proxy Pod.
+	// isEarly is true if the audit endpoint had not yet confirmed any export from the request's proxy Pod.
 	isEarly bool
 }
 
-// noteReceipt is called before an engine decides anything, because a backend that rejects a prompt has still seen it.
+// noteReceipt records, for the audit checks, that a backend has received a request. It is called before the engine
+// decides whether to serve the prompt, because a backend that rejects a prompt has still seen it.
 func (w *world) noteReceipt(e *engine, r *request) {
 	if w.audit == nil || r == nil {
 		return

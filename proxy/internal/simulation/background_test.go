@@ -10,9 +10,10 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// This file has both ends of a response in the background. Its id at the engine has the number of its request.
+// This file simulates the engine's side and the client's side of background responses in the Responses API. The engine
+// derives a response's ID from the number of its request.
 
-// A client fetches a response once in pollInterval, and gives up after maxPolls.
+// A client fetches a background response every pollInterval, and gives up after maxPolls attempts.
 const pollInterval, maxPolls = 7 * step, 15
 
 func (api engineAPI) writeBackground(w http.ResponseWriter, number int, status, usage string) {
@@ -40,9 +41,10 @@ func (api engineAPI) fetch(w http.ResponseWriter, number int) {
 	}
 }
 
-// fetchTwice uses the connection of the creation, since the data planes have no store.
+// fetchTwice polls a background response until it is completed, and then fetches it once more. It reuses the connection
+// that created the response, because the proxy Pods do not share state through Valkey.
 func (r *request) fetchTwice(created *http.Response, in patientReader) *result {
-	text, _ := io.ReadAll(created.Body) // Without an id, the fetch fails.
+	text, _ := io.ReadAll(created.Body) // If the body lacks an ID, the fetch below fails.
 	fetch := func() (isCompleted bool, _ error) {
 		_, _ = fmt.Fprintf(r.conn, "GET %s/%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n",
 			responsesAPI, gjson.GetBytes(text, "id").Str, r.way().host, r.apiKey())
@@ -60,7 +62,7 @@ func (r *request) fetchTwice(created *http.Response, in patientReader) *result {
 			return failure(err)
 		}
 		if isCompleted {
-			_, _ = fetch() // The bill is the same if this one fails.
+			_, _ = fetch() // The bill is the same if this second fetch fails.
 			return &result{outcome: answered}
 		}
 		time.Sleep(pollInterval)

@@ -9,34 +9,36 @@ import (
 	"time"
 )
 
-// firstBackoff is the time before the first retry in OpenAI's SDKs. It doubles for each further one.
+// firstBackoff is the delay before the first retry in OpenAI's SDKs. The delay doubles with each further retry.
 const firstBackoff = 500 * time.Millisecond
 
-// call is what a program asks of its SDK: one answer, for which the SDK may send several requests.
+// call is one SDK call by a client program. It asks for one response, and the SDK may send several requests (attempts)
+// to get it.
 type call struct {
 	*client
 	deployment *deployment
-	// random is its own, so that its retries do not change the other calls.
+	// random is a separate source for this call, so that its retries do not change the random choices of other calls.
 	random *rand.Rand
-	// topic decides the text, and turn counts the earlier calls of its conversation.
+	// topic determines the text of the prompt. turn is the number of earlier calls in the same conversation.
 	topic        string
 	turn, tenant int
-	// tokens is the length of its answers. lengths replaces it for each prompt of a list, unless it is nil.
+	// tokens is the output length of each sequence. If lengths is not nil, it sets the output length for each prompt of
+	// a prompt list instead.
 	tokens  int
 	lengths []int
-	// stopsAfter is when a person stops it, or 0.
+	// stopsAfter is how long the user waits before canceling the call, or 0 if the user does not cancel it.
 	stopsAfter time.Duration
 
 	began time.Duration
 	tries int
-	// last is its latest request, and ended is when that got its result.
+	// last is the call's latest request, and ended is when a request of the call last finished.
 	last  *request
 	ended time.Duration
-	// wasCut says that an engine has died or lost its connections while it had the call.
+	// wasCut is true if an engine crashed or lost its connections while it was handling the call.
 	wasCut bool
 }
 
-// allTokens returns those of a complete answer.
+// allTokens returns the number of output tokens in a complete response to the call.
 func (c *call) allTokens() (tokens int) {
 	if c.lengths == nil {
 		return c.sequences() * c.tokens
@@ -54,24 +56,26 @@ func (c *call) isOver(now time.Duration) bool {
 
 func (c *call) succeeded() bool { return c.last.result != nil && c.last.result.outcome == answered }
 
-// hasBackedOff reports whether the last request has failed, and the pause after that is over.
+// hasBackedOff reports whether the call's last request has failed and the delay before a retry has passed.
 func (c *call) hasBackedOff(now time.Duration) bool {
 	return c.last.result != nil && !c.succeeded() && now >= c.ended+cmp.Or(c.last.result.retryAfter, firstBackoff<<(c.tries-1))
 }
 
-// caller makes the calls of a client.
+// caller generates the calls of one client during a run.
 type caller struct {
 	*client
 	deployment *deployment
 	random     *rand.Rand
-	// calls are all so far, and active those that are not over.
+	// calls contains all calls so far, and active contains the calls that have not finished.
 	calls, active []*call
-	// toContinue are the calls that are over, and that a next one follows. arrivals counts those that AtRandom has begun.
+	// toContinue contains the finished calls whose conversation or repetition a new call will continue. arrivals counts
+	// the calls that AtRandom has begun.
 	toContinue []*call
 	arrivals   int
 }
 
-// due returns the calls that send a request now. end is that of the scenario.
+// due begins new calls, and returns the calls that must send a request now, including retries. end is the time at which
+// the scenario ends.
 func (c *caller) due(now, end time.Duration) (due []*call) {
 	c.active = slices.DeleteFunc(c.active, func(call *call) bool {
 		if call.isOver(now) && (c.RepeatsItself || call.turn+1 < c.Turns) {
@@ -95,7 +99,8 @@ func (c *caller) due(now, end time.Duration) (due []*call) {
 	return due
 }
 
-// arrivalsUntil returns the number of calls that PerSecond has caused. It must be called once in each step.
+// arrivalsUntil returns the total number of calls that the client's PerSecond rate has produced so far. It must be
+// called once in each step.
 func (c *caller) arrivalsUntil(now time.Duration) int {
 	if !c.AtRandom {
 		return int(math.Ceil(c.PerSecond * (now - c.From).Seconds()))

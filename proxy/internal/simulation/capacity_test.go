@@ -5,15 +5,16 @@ import (
 	"time"
 )
 
-// readAheadTime is the longest that package readahead takes to notice a slow client. It checks every 100 ms, and must see the
-// client blocked twice.
+// readAheadTime is the longest time that package readahead takes to notice a slow client. It checks every 100 ms, and
+// must see the client blocked twice.
 const readAheadTime = 200 * time.Millisecond
 
-// noteNeglected notes in a census the waiting requests for which a healthy engine has the needed slots.
+// noteNeglected records in c, for each proxy Pod, a request that is waiting although a healthy engine has the needed
+// number of free slots.
 func (d *deployment) noteNeglected(c *census, needed int) {
 	now := c.time
 	engines := d.withoutSilentEngines(d.healthyEngines(now), now)
-	// A data plane may not know yet that an engine is frozen, so the work there also uses up the slots outside the reserve.
+	// A proxy Pod may not know yet that an engine is frozen, so the work on that engine also uses up unreserved slots.
 	outsideReserve := d.leftOutsideReserve(engines)
 	outsideReserveOnAll := d.leftOutsideReserve(d.engines)
 	for _, r := range c.waiting {
@@ -31,8 +32,9 @@ func (d *deployment) noteNeglected(c *census, needed int) {
 	}
 }
 
-// timeBesideEvenPeer returns for how much of the current idle period an engine would also have had room with the other data plane's
-// work spread evenly. Uneven load thus excuses only the moments that it explains, and does not restart the period.
+// timeBesideEvenPeer returns for how much of the current idle period a waiting request would have fit even if the other
+// proxy Pod's work were spread evenly over the engines. Uneven load therefore excuses only the moments that it
+// explains, and does not restart the period.
 func (d *deployment) timeBesideEvenPeer(plane int, isIdle func(*census) bool) (total time.Duration) {
 	for i := len(d.history) - 2; i >= 0 && isIdle(&d.history[i]); i-- {
 		if c := &d.history[i]; c.fitsBesideEvenPeer[plane] {
@@ -42,7 +44,8 @@ func (d *deployment) timeBesideEvenPeer(plane int, isIdle func(*census) bool) (t
 	return total
 }
 
-// room is the number of free slots of an engine, and the number that a request's priority may still use there.
+// freeCapacity is the number of free slots on an engine, and the number of slots that a request's priority is still
+// allowed to use there.
 type room struct{ free, allowed int }
 
 func mostOf(rooms []room) (slots int) {
@@ -52,7 +55,7 @@ func mostOf(rooms []room) (slots int) {
 	return slots
 }
 
-// freeSlots returns the room that the selected requests leave to a waiting request on each engine.
+// freeSlots returns each engine's free capacity for the waiting request r, counting only the selected requests as load.
 func (d *deployment) freeSlots(engines []*engine, r *request, selected func(*request) bool) (rooms []room) {
 	for _, e := range engines {
 		left := room{free: d.Slots - e.load(selected), allowed: d.Slots}
@@ -68,11 +71,11 @@ func belowReserveAnd(selected func(*request) bool) func(*request) bool {
 	return func(r *request) bool { return selected(r) && isBelowReserve(r) }
 }
 
-// freeBesideEvenPeer returns the room that the engines would have if the other data plane's sequences were spread evenly. A data
-// plane assumes that they are, as docs/queue.md states.
+// freeBesideEvenPeer returns the free capacity that the engines would have for r if the other proxy Pod's sequences
+// were spread evenly. A proxy Pod assumes that they are, as docs/queue.md states.
 func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.Duration) []room {
 	rooms, peer := d.freeSlots(engines, r, through(r.plane)), through(1-r.plane)
-	// A data plane reports its work on a stalled engine separately, so that work is not spread over the other engines.
+	// A proxy Pod reports its work on a stalled engine separately, so that work is not spread over the other engines.
 	notStalled := slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return e.isStalledFor(1-r.plane, now) })
 	sharing := max(1, len(d.withoutSilentEngines(notStalled, now)))
 	all, low := 0, 0
@@ -82,7 +85,7 @@ func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.
 			low += e.load(belowReserveAnd(peer))
 		}
 	}
-	// The remainder of the division can be on any engine, so it goes to those with the most room.
+	// The remainder of the division could be on any engine, so assign it to the engines with the most free slots.
 	slices.SortFunc(rooms, func(a, b room) int { return min(b.free, b.allowed) - min(a.free, a.allowed) })
 	for i := range rooms {
 		rooms[i].free -= (all + sharing - 1 - i) / sharing
@@ -91,8 +94,9 @@ func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.
 	return rooms
 }
 
-// isStalledFor reports whether a data plane must have noticed that its work on a frozen engine is stuck. It notices when no slot has
-// become free there for four times the usual duration of a request. A client that gives up frees a slot too.
+// isStalledFor reports whether a proxy Pod must have noticed that its work on a frozen engine is stuck. The Pod notices
+// when no slot has been released there for four times the usual duration of a request. A client that gives up also
+// releases a slot.
 func (e *engine) isStalledFor(plane int, now time.Duration) bool {
 	stallTime := 2 * time.Second
 	for _, c := range e.Clients {
@@ -102,8 +106,9 @@ func (e *engine) isStalledFor(plane int, now time.Duration) bool {
 	return e.isFrozen(now) && e.isFrozen(now-stallTime) && !e.hadImpatientClient && slices.ContainsFunc(e.jobs, isStuck)
 }
 
-// lacksRoomAfterMoves reports whether all free slots offset requests that an ejection has moved to a full engine. As docs/queue.md
-// states, a data plane leaves one slot empty for each of them. Otherwise a failing server would move the whole queue to the others.
+// lacksSlotsAfterMoves reports whether too few free slots remain after offsetting the requests that an ejection has
+// moved to a full engine. As docs/queue.md states, a proxy Pod leaves one slot empty for each moved request. Otherwise,
+// a failing server would move the whole queue to the other servers.
 func (d *deployment) lacksRoomAfterMoves(engines []*engine, r *request, needed int) bool {
 	free, excess := 0, 0
 	for _, e := range engines {
@@ -118,7 +123,8 @@ func (d *deployment) lacksRoomAfterMoves(engines []*engine, r *request, needed i
 	return free-excess < needed
 }
 
-// lacksRoomWithUnread reports whether a request fits only into slots that its data plane does not yet know to be free.
+// lacksSlotsWithUnread reports whether a request does not fit if the slots that its proxy Pod does not yet know to be
+// free are counted as used.
 func (d *deployment) lacksRoomWithUnread(engines []*engine, r *request, needed int, now time.Duration) bool {
 	rooms := d.freeSlots(engines, r, anyRequest)
 	for i, e := range engines {
@@ -129,8 +135,8 @@ func (d *deployment) lacksRoomWithUnread(engines []*engine, r *request, needed i
 	return mostOf(rooms) < needed
 }
 
-// unreadSequences returns the sequences of slow readers that have just finished on the engines. A data plane frees their slots
-// when it reads the end of the response, which a slow reader can delay by readAheadTime.
+// unreadSequences returns the number of sequences of slow readers that have just finished on the engines. A proxy Pod
+// releases their slots when it reads the end of the response, which a slow reader can delay by readAheadTime.
 func (d *deployment) unreadSequences(plane int, now time.Duration, engines ...*engine) (sequences int) {
 	for _, r := range d.requests {
 		if r.plane != plane || !r.ReadsSlowly {

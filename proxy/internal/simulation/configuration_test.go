@@ -36,7 +36,7 @@ func (m *model) key() string { return "ModelServing/" + m.Team + "/" + m.name() 
 
 func (m *model) backendName() string { return fmt.Sprint(m.key(), "/", enginePort) }
 
-// configuration returns that of a Gateway with a host for each team.
+// configuration returns the current configuration of the simulated Gateway, which has a host for each team.
 func (w *world) configuration() *ir.Snapshot {
 	s := &ir.Snapshot{
 		Listeners: []ir.Listener{{Port: 80, Chains: []ir.Chain{{Table: "http"}}}},
@@ -59,7 +59,7 @@ func (w *world) configuration() *ir.Snapshot {
 	return s
 }
 
-// standing is the part of a configuration that changes during a run.
+// publishedState is the part of a model's configuration that changes during a run.
 type standing struct {
 	endpoints    []ir.Endpoint
 	versions     *balancing.Versions
@@ -78,7 +78,7 @@ func (d *deployment) endpoints() (all []ir.Endpoint) {
 	return all
 }
 
-// withPods adds the ranks and the roles of the engines.
+// withPods returns the backend with the engines' data-parallel ranks and their prefill and decode roles added.
 func (d *deployment) withPods(b ir.Backend) ir.Backend {
 	ranks, roles := map[string]balancing.PortRanks{}, &balancing.PrefillDecode{Protocol: balancing.VLLM}
 	for _, e := range d.listed() {
@@ -188,7 +188,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 	}
 }
 
-// resources returns a configuration as a data plane gets it from the control plane.
+// resources converts a configuration to the xDS resources that a proxy Pod receives from the control plane.
 func resources(s *ir.Snapshot) *routing.Resources {
 	r := &routing.Resources{}
 	for _, set := range must(xds.Build(s)).Sets {

@@ -2,41 +2,45 @@ package simulation
 
 import "time"
 
-// day is ordinary traffic. It may have a trouble, such as each cluster has now and then.
+// day is an ordinary workload for TestOrdinaryDays. It may include a trouble: a failure or a load of the kind that
+// every cluster sees occasionally.
 type day struct {
 	name   string
 	length time.Duration
 	// model returns the model and its clients, without the trouble.
 	model func() *model
-	// trouble adds it to the model, and is over at troubleEnds. By default, such a day ends when its traces have been looked for.
+	// trouble adds a failure or a load to the model, which is over at troubleEnds. Unless length is set, the run then
+	// continues until the test has checked for lasting effects.
 	trouble     func(*model)
 	troubleEnds time.Duration
-	// needsReplicas says that the trouble is a load for which the rules are meant to add replicas.
+	// needsReplicas is true if the trouble is a load for which the adaptive rules are expected to add replicas.
 	needsReplicas bool
-	// hasOnlyLists says that the model is idle apart from one list at a time.
+	// hasOnlyLists is true if the model's only traffic is one prompt list at a time.
 	hasOnlyLists bool
-	// hasBacklog says that the last client is a job that keeps more requests open than the engines can read, all day.
+	// hasBacklog is true if the last client is a batch job that keeps more requests open than the engines can prefill,
+	// for the whole run.
 	hasBacklog bool
-	// isMain says that it runs with -short too.
+	// isMain is true if the workload also runs with -short.
 	isMain bool
 }
 
 const troubleBegins, jobEnds = 20 * time.Second, 90 * time.Second
 
-// onVLLM returns a model with `queue: {}`, whose engines run so many sequences at once.
+// onVLLM returns a model with `queue: {}` and the given number of engines, each of which runs up to slots sequences at
+// once.
 func onVLLM(engines, slots int, clients ...*client) *model {
 	return &model{
 		Engines: engines, Slots: slots, StatedSlots: slots, PromptsTakeTime: true, StreamInterval: 20, PrefixAware: true, Clients: clients,
 	}
 }
 
-// autoscaled lets a model grow from the engines that it has.
+// autoscaled enables the autoscaler for a model, which can then grow from its initial engines to maxReplicas.
 func autoscaled(maxReplicas int, m *model) *model {
 	m.MaxReplicas = maxReplicas
 	return m
 }
 
-// chatUI serves many people with one API key. An answer takes about 5 seconds.
+// chatUI returns a client that serves many users with one API key. A response takes about 5 seconds.
 func chatUI(perSecond float64) *client {
 	return &client{
 		Name: "chat", Planes: bothPlanes, PerSecond: perSecond, AtRandom: true, PromptBytes: 200, Tokens: 30, ExtraTokens: 40, Stream: true,
@@ -44,7 +48,7 @@ func chatUI(perSecond float64) *client {
 	}
 }
 
-// agents each work on a document of 2,000 tokens, for many turns.
+// agents returns a client whose workers each hold long conversations about a document of 2,000 tokens.
 func agents(workers int) *client {
 	return &client{
 		Name: "agents", Planes: bothPlanes, Workers: workers, SystemBytes: 8000, PromptBytes: 200, Turns: 20, Tokens: 20, ExtraTokens: 40,
@@ -52,12 +56,13 @@ func agents(workers int) *client {
 	}
 }
 
-// classification reads documents of 2,000 tokens, and answers with one. An engine runs only one or two of them at once.
+// classification returns a batch job that sends documents of 2,000 tokens and asks for one output token. An engine runs
+// only one or two of these requests at once.
 func classification(workers int, from, until time.Duration) *client {
 	return &client{Name: "job", Planes: bothPlanes, From: from, Until: until, Workers: workers, PromptBytes: 8000, Tokens: 1}
 }
 
-// evaluation sends a list of prompts every 50 seconds.
+// evaluation returns a client that sends a list of prompts every 50 seconds.
 func evaluation(stream bool) *client {
 	return &client{Name: "evaluation", PerSecond: 0.02, Prompts: 128, PromptBytes: 40, Tokens: 128, MedianTokens: 20, Stream: stream}
 }
@@ -67,7 +72,7 @@ func from(begin time.Duration, c *client) *client {
 	return c
 }
 
-// named gives a client the API key of that name.
+// named sets a client's name, which also selects its API key.
 func named(name string, c *client) *client {
 	c.Name = name
 	return c
@@ -77,7 +82,7 @@ func withClient(c func() *client) func(*model) {
 	return func(m *model) { m.Clients = append(m.Clients, c()) }
 }
 
-// fullChat is a model for which everybody waits about 3 seconds.
+// fullChat returns a saturated model on which each chat request waits for about 3 seconds.
 func fullChat(others ...*client) *model {
 	people := &client{Name: "chat", Planes: bothPlanes, Workers: 16, Tokens: 8, ExtraTokens: 4, Stream: true, PopularShare: 0.3}
 	return &model{Engines: 1, Slots: 4, QueueTimeout: 35 * time.Second, StreamInterval: 20, Clients: append(others, people)}

@@ -5,29 +5,30 @@ import (
 	"time"
 )
 
-// deployment is a running model, with the simulation's own count of its work.
+// deployment is a running model: its engines, its open requests, and the simulation's independent count of its work.
 type deployment struct {
 	*model
 	engines []*engine
-	// provider is nil without a Fallback.
+	// provider simulates the external provider. It is nil unless the model's Fallback is set.
 	provider *engine
 	firstIP  int
 	replicas
 	hold
-	// withoutWorker is the Pod that the WorkerLoss has hit, or nil.
+	// withoutWorker is the Pod that has lost its worker because of WorkerLoss, or nil.
 	withoutWorker *engine
-	// published is what the data planes know of the engines.
+	// published is the state of the engines that was last sent to the proxy Pods.
 	published standing
-	// lastRestart is when the last engine that has crashed is back.
+	// lastRestart is when the engine that crashed most recently accepts connections again.
 	lastRestart time.Duration
-	// deaths counts the engines that the requests of each data plane have crashed.
+	// crashes counts the engine crashes that each proxy Pod's requests have caused.
 	deaths [planes]int
-	// requests are open, or have ended since the last check. arrivals have reached an engine since then.
+	// requests contains the requests that are open or have ended since the last check. arrivals contains the jobs that
+	// have reached an engine since that check.
 	requests []*request
 	arrivals []*job
-	// spent has the tokens of the requests before those.
+	// spent is the token cost, by account, of the finished requests that have been removed from requests.
 	spent map[account]int
-	// history has a census for each check.
+	// history contains the slot counts at each check.
 	history []census
 	story   story
 }
@@ -74,7 +75,7 @@ func (d *deployment) healthyEngines(now time.Duration) []*engine {
 	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return !e.isHealthy(now) })
 }
 
-// load returns the sequences that all engines have of the selected requests.
+// load returns how many sequences of the selected requests are on all engines together.
 func (d *deployment) load(selected func(*request) bool) (sequences int) {
 	for _, e := range d.engines {
 		sequences += e.load(selected)
@@ -82,24 +83,28 @@ func (d *deployment) load(selected func(*request) bool) (sequences int) {
 	return sequences
 }
 
-// priorities is the number of those that clients can have, from 0 on.
+// priorities is the number of priority levels in slotCounts. The levels start at 0.
 const priorities = 3
 
-// census is the work of a model at one moment.
+// slotCounts is a snapshot of a model's running and waiting work, which the simulation counts independently of the
+// proxy.
 type census struct {
 	time time.Duration
-	// open is the number of requests in each data plane.
+	// open is the number of requests in each proxy Pod.
 	open [planes]int
-	// waiting are the requests that need nothing but a slot. Those that their client's own limits may hold are left out.
+	// waiting contains the requests that wait only for a slot. It excludes requests that their client's own limits may
+	// be delaying.
 	waiting []*request
-	// placed are the sequences on healthy engines, by data plane and priority.
+	// placed counts the sequences on healthy engines, by proxy Pod and priority.
 	placed [planes][priorities]int
-	// held has also those on the other engines, and the empty slots that heavy requests can have collected. demand has the
-	// sequences on all engines and those of waiting requests.
+	// held counts the sequences on all engines, plus the empty slots that waiting requests with several sequences may
+	// have collected. demand counts the sequences on all engines plus the sequences of waiting requests.
 	held, demand [planes][priorities]int
-	// neglected has for each data plane a waiting request for which a healthy engine has room, or nil.
+	// neglected contains, for each proxy Pod, a request that waits although a healthy engine has free slots for it, or
+	// nil.
 	neglected [planes]*request
-	// fitsBesideEvenPeer says that such a request would also have room if the other data plane's work were spread evenly.
+	// fitsBesideEvenPeer is true for a proxy Pod if a neglected request would also fit if the other Pod's work were
+	// spread evenly.
 	fitsBesideEvenPeer [planes]bool
 }
 
@@ -127,7 +132,7 @@ func (d *deployment) takeCensus(now time.Duration) {
 	c.placed, c.held = sequencesOn(healthy), sequencesOn(d.engines)
 	c.demand = c.held
 	usage := d.usage()
-	// Sequences that must begin together need all their slots at once, and smaller requests must not starve them.
+	// Sequences that must start together need all their slots at once, and smaller requests must not starve them.
 	needed := 1
 	for _, r := range d.requests {
 		c.open[r.plane]++
@@ -141,20 +146,21 @@ func (d *deployment) takeCensus(now time.Duration) {
 			c.held[r.plane][r.Priority] += d.slotsToBegin(r) - 1
 		}
 	}
-	// A trial must not enter the history either, or it would count against the first moment after it.
+	// While a prompt list is isolated, the history must not record neglected requests either. They would count against
+	// the first moment after the isolation.
 	if !slotsOfListOnTrial.Applies(d.mayHaveListOnTrial(now)) {
 		d.noteNeglected(&c, needed)
 	}
 	d.history = append(d.history, c)
 }
 
-// runsAPart reports whether a list of prompts is being served.
+// runsAPart reports whether an engine is currently working on part of the request, as happens with a split prompt list.
 func (d *deployment) runsAPart(r *request) bool {
 	return r.delivered > 0 && d.load(func(other *request) bool { return other == r }) > 0
 }
 
-// slotsToBegin returns how many slots of one engine a request needs at once. A list that fits into an engine is not split,
-// and a part of a longer one waits for a quarter of an engine.
+// slotsToBegin returns how many slots on one engine a request needs at once. A prompt list that fits into an engine is
+// not split, and each part of a longer list waits for a quarter of an engine's slots.
 func (d *deployment) slotsToBegin(r *request) int {
 	if r.sequences() <= d.Slots {
 		return r.sequences()
@@ -162,7 +168,8 @@ func (d *deployment) slotsToBegin(r *request) int {
 	return min(max(r.choices(), d.Slots/4), d.Slots)
 }
 
-// leftOutsideReserve returns how many more slots the priorities below the reserve may use on all these engines together.
+// leftOutsideReserve returns how many more slots on the given engines are available to priorities that may not use the
+// reserve.
 func (d *deployment) leftOutsideReserve(engines []*engine) int {
 	left := d.unreserved(len(engines))
 	for _, e := range engines {
@@ -171,7 +178,8 @@ func (d *deployment) leftOutsideReserve(engines []*engine) int {
 	return left
 }
 
-// unreserved returns how many slots of so many engines any priority may use.
+// unreserved returns how many slots on the given number of engines are outside the reserve, and so open to every
+// priority.
 func (m *model) unreserved(engines int) int {
 	return max(1, engines*m.Slots*(100-m.ReservedPercent)/100)
 }
@@ -180,10 +188,11 @@ func (c *client) mayUseReserve() bool { return c.Priority >= reservedForPriority
 
 func isBelowReserve(r *request) bool { return !r.mayUseReserve() }
 
-// latest returns the last census.
+// latest returns the most recent slot counts.
 func (d *deployment) latest() *census { return &d.history[len(d.history)-1] }
 
-// throughout reports whether a condition has held for some time. Before its first census, a model has had no work.
+// throughout reports whether a condition was true at every check in the last period. For any time before the first
+// check, the model is treated as having had no work.
 func (d *deployment) throughout(period time.Duration, holds func(*census) bool) bool {
 	since := d.latest().time - period
 	for i := len(d.history) - 1; i >= 0 && d.history[i].time >= since; i-- {

@@ -9,10 +9,12 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// A data plane cannot tell a frozen engine from one whose clients all disconnect before its first output. It then ejects a healthy
-// engine until the next token or probe, as docs/engines.md states under "Unresponsive servers". Random scenarios have such clients.
+// A proxy Pod cannot distinguish a frozen engine from an engine whose clients all disconnect before its first output.
+// It then ejects a healthy engine until the next token or probe, as docs/engines.md states under "Unresponsive
+// servers". Random scenarios include such clients.
 
-// followEjections returns a log that notes which engines a data plane has ejected as silent.
+// followEjections returns a logger for a proxy Pod that records which engines the Pod has ejected as silent
+// (unresponsive).
 func (w *world) followEjections(plane int) logr.Logger {
 	return funcr.NewJSON(func(text string) {
 		line := gjson.Parse(text)
@@ -39,15 +41,16 @@ func (e *engine) noteEjection(plane int, line gjson.Result, now time.Duration) {
 	}
 }
 
-// hasJustEjected reports whether a data plane has ejected another engine in this step. A request that already had a slot there
-// goes to a healthy engine without waiting again, as a retry does.
+// hasJustEjected reports whether a proxy Pod has ejected an engine other than except in this step. A request that
+// already had a slot on the ejected engine goes to a healthy engine without waiting again, as a retry does.
 func (d *deployment) hasJustEjected(plane int, except *engine, now time.Duration) bool {
 	return slices.ContainsFunc(d.engines, func(e *engine) bool {
 		return e != except && e.lastEjection[plane] > 0 && now-e.lastEjection[plane] <= step
 	})
 }
 
-// withoutSilentEngines removes the engines that were ejected after a client gave up on them.
+// withoutSilentEngines returns the engines, except those that a proxy Pod has ejected as unresponsive after a client
+// gave up on them.
 func (d *deployment) withoutSilentEngines(engines []*engine, now time.Duration) []*engine {
 	for _, r := range d.requests {
 		for _, e := range r.engines {

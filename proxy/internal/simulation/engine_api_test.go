@@ -15,11 +15,12 @@ import (
 
 const (
 	enginePort = 8000
-	// modelName is the name of the first model of a team. An engine answers only the name of its model.
+	// modelName is the name of a team's first model. An engine rejects requests that name any model but its own.
 	modelName = "llm"
 )
 
-// engineAPI is the HTTP server of an engine. Like that of vLLM, it goes on sending headers and metrics while the engine is frozen.
+// engineAPI is the HTTP server of a simulated engine. Like vLLM's server, it continues to send headers and metrics
+// while the engine is frozen.
 type engineAPI struct {
 	world  *world
 	engine *engine
@@ -50,12 +51,12 @@ func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// largeCache is the number of tokens by which an engine without CacheTokens shows the use of its cache.
+// largeCache is the KV cache size, in tokens, from which an engine without CacheTokens computes its cache usage metric.
 const largeCache = 1_000_000
 
 func (api engineAPI) writeMetrics(w io.Writer) {
 	if api.world.WithoutRules {
-		return // As with --disable-log-stats, so nothing can be measured.
+		return // As with --disable-log-stats, the proxy cannot measure anything.
 	}
 	for rank, e := range api.engine.ranks() {
 		write := func(name string, value any) { fmt.Fprintf(w, "vllm:%s{engine=\"%d\"} %v\n", name, rank, value) }
@@ -91,7 +92,7 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	sender := api.senderOf(r, data)
 	api.world.noteReceipt(api.engine, sender)
 	switch {
-	case sender == nil && api.engine.isProvider: // The client has just left.
+	case sender == nil && api.engine.isProvider: // The request's client has just disconnected.
 		return
 	case sender != nil && sender.IsRefusedByEngines:
 		refuse(w, http.StatusBadRequest, "The prompt is not allowed.")
@@ -141,12 +142,12 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	a.end()
 }
 
-// senderOf returns the request of a client, or nil for a health check.
+// senderOf returns the simulated client request that an HTTP request belongs to, or nil for a health check.
 func (api engineAPI) senderOf(r *http.Request, body []byte) (sender *request) {
 	number, _ := strconv.Atoi(r.Header.Get(numberHeader))
 	api.world.locked(func() {
 		sender = api.world.requests[number]
-		if api.engine.isProvider { // A provider gets no headers of the client.
+		if api.engine.isProvider { // A provider does not receive the client's headers.
 			sender = api.world.openRequestWith(body)
 		}
 	})

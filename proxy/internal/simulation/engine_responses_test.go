@@ -9,9 +9,10 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// This file has the answers of an engine in each API. Their events have the order and the fields of those in package enginerecordings.
+// This file writes an engine's responses in each API. The events have the same order and fields as the recordings in
+// package enginerecordings.
 
-// apiPath names an API.
+// apiPath identifies an API by its URL path.
 type apiPath string
 
 const (
@@ -19,29 +20,33 @@ const (
 	completionsAPI apiPath = "/v1/completions"
 	responsesAPI   apiPath = "/v1/responses"
 	messagesAPI    apiPath = "/v1/messages"
-	// ollamaAPI streams lines of JSON instead of events.
+	// ollamaAPI streams lines of JSON instead of server-sent events.
 	ollamaAPI apiPath = "/api/chat"
 )
 
 const (
-	// tokenText occurs nowhere else in an answer, so that a client can count its tokens.
+	// tokenText is the text of every generated token. It occurs nowhere else in a response, so a client can count the
+	// tokens.
 	tokenText = "~"
-	// fingerprint is in the last event of a stream of vLLM, which is the event with the usage if that was asked for.
+	// fingerprint is a field in the last event of a vLLM stream. If the client asked for usage, that event is the usage
+	// event.
 	fingerprint = `,"system_fingerprint":"vllm-1"`
-	// handOver is how a prefill server names the blocks that it keeps for decode.
+	// handOver is the field in which a prefill server names the KV cache blocks that it keeps for the decode server.
 	handOver = `,"kv_transfer_params":{"do_remote_prefill":true,"remote_block_ids":[1],"remote_engine_id":"prefill"}`
 )
 
-// logprobs make an event as large as all that a real engine sends for a sequence with many alternatives in one step.
+// logprobs pads an event to the size of everything that a real engine sends in one step for a sequence with many
+// alternative tokens.
 var logprobs = `{"tokens":["` + strings.Repeat("x", 24<<10) + `"]}`
 
-// dialect writes the answers of one API.
+// dialect writes responses in the format of one API.
 type dialect interface {
-	// begin comes before the engine has worked, add for the next tokens, and end after the last. These three are for streams.
+	// begin, add and end write a stream. begin is called before the engine has generated anything, add for each batch
+	// of tokens, and end after the last token.
 	begin(*answer)
 	add(a *answer, t tokens, text string)
 	end(*answer)
-	// whole returns the members of an answer without a stream.
+	// whole returns the JSON fields of a non-streaming response.
 	whole(*answer) string
 }
 
@@ -50,19 +55,19 @@ var dialects = map[apiPath]dialect{
 	responsesAPI: responsesDialect{}, messagesAPI: messagesDialect{}, ollamaAPI: ollamaDialect{},
 }
 
-// answer is what an engine writes for one request.
+// engineResponse is the response that an engine is writing for one request.
 type answer struct {
 	w     http.ResponseWriter
 	api   apiPath
 	model string
-	// These are what the request asks for.
+	// These fields hold the options that the request has set.
 	stream, includeUsage, runningUsage, handsOver bool
 	logprobs                                      string
 
-	// texts has an element for each sequence.
+	// texts contains the generated text of each sequence.
 	texts                                            []string
 	promptTokens, cachedTokens, outputTokens, events int
-	// reportsCache stands for vLLM's flag --enable-prompt-tokens-details.
+	// reportsCache simulates vLLM's flag --enable-prompt-tokens-details.
 	reportsCache bool
 }
 
@@ -93,7 +98,7 @@ func (a *answer) begin() {
 func (a *answer) add(t tokens) {
 	text := strings.Repeat(tokenText, t.count)
 	if a.outputTokens == 0 {
-		a.cachedTokens = t.cached // vLLM reports those of the sequence that answers first.
+		a.cachedTokens = t.cached // vLLM reports the cached tokens of the sequence that produces output first.
 	}
 	if a.stream {
 		dialects[a.api].add(a, t, text)
@@ -118,7 +123,8 @@ func (a *answer) end() {
 	fmt.Fprint(a.w, "{", members, "}")
 }
 
-// fail reports an error of the engine before the first token, in a stream after its opening.
+// fail reports an engine error that occurs before the first token. Depending on the defect, it sends an error status,
+// or opens the stream and then fails it.
 func (a *answer) fail(d defect) {
 	details := `"error":{"code":"server_error","type":"server_error","message":"The engine has failed."}`
 	if d.Status != http.StatusInternalServerError {
@@ -147,7 +153,7 @@ func (a *answer) modelMember() string { return `"model":"` + a.model + `"` }
 
 func (a *answer) data(members string) { fmt.Fprint(a.w, "data: {", members, "}\n\n") }
 
-// event writes an event with a name. Each of its further members begins with a comma.
+// event writes a named server-sent event. further contains additional JSON fields, each preceded by a comma.
 func (a *answer) event(name, further string) {
 	if a.api == responsesAPI {
 		further += fmt.Sprint(`,"sequence_number":`, a.events)
@@ -156,7 +162,7 @@ func (a *answer) event(name, further string) {
 	fmt.Fprintf(a.w, "event: %[1]s\ndata: {\"type\":%[1]q%s}\n\n", name, further)
 }
 
-// choicesDialect is that of chats and of completions.
+// choicesDialect is the format of the Chat Completions and Completions APIs.
 type choicesDialect struct{ isChat bool }
 
 func (choicesDialect) begin(*answer) {}
@@ -224,7 +230,8 @@ func (d choicesDialect) usage(a *answer) string {
 	return d.usageWith(a, a.outputTokens, d.cacheDetails(a))
 }
 
-// usageSoFar is that of one choice. Only the first event of a chat has the details.
+// usageSoFar returns the running usage of one choice, or "" if the request did not ask for it. Only the first event of
+// a chat includes the details about cached tokens.
 func (d choicesDialect) usageSoFar(a *answer, output int, details string) string {
 	if !a.runningUsage {
 		return ""
@@ -236,7 +243,8 @@ func (choicesDialect) usageWith(a *answer, output int, details string) string {
 	return fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d%s}`, a.promptTokens, output, a.promptTokens+output, details)
 }
 
-// responsesDialect is that of OpenAI's Responses API. vLLM opens such a stream also while its engine is frozen.
+// responsesDialect is the format of OpenAI's Responses API. vLLM opens a Responses stream even while its engine is
+// frozen.
 type responsesDialect struct{}
 
 const (
@@ -271,7 +279,7 @@ func (responsesDialect) item(text string) string {
 	return `{"id":"msg_1","type":"message","role":"assistant","content":[{"type":"output_text","text":"` + text + `"}]}`
 }
 
-// messagesDialect is that of Anthropic.
+// messagesDialect is the format of Anthropic's Messages API.
 type messagesDialect struct{}
 
 const messageHead = `"id":"msg_1","type":"message","role":"assistant",`
@@ -300,7 +308,7 @@ func (messagesDialect) usage(a *answer) string {
 	return fmt.Sprintf(`,"usage":{"input_tokens":%d,"output_tokens":%d}`, a.promptTokens, a.outputTokens)
 }
 
-// ollamaDialect is that of Ollama's chats.
+// ollamaDialect is the format of Ollama's chat API.
 type ollamaDialect struct{}
 
 func (ollamaDialect) begin(*answer) {}

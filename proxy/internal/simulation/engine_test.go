@@ -8,14 +8,16 @@ import (
 )
 
 const (
-	// promptBudget is how many tokens of prompts an engine reads in one pass, as with vLLM's --max-num-batched-tokens.
+	// promptBudget is how many prompt tokens an engine processes in one forward pass, like vLLM's
+	// --max-num-batched-tokens.
 	promptBudget = 2048
-	// promptTokensPerStep is how many of them make a pass one step longer.
+	// promptTokensPerStep is how many prompt tokens make a forward pass one step longer.
 	promptTokensPerStep = 512
 )
 
-// engine schedules as vLLM and llama.cpp do. It accepts any amount of work, runs as many sequences as it has room for in their
-// order of arrival, and knows no priorities. It generates whether or not anybody reads the answer.
+// engine simulates one rank of an inference server, and schedules work as vLLM and llama.cpp do. It accepts any amount
+// of work, runs as many sequences as fit in their order of arrival, and ignores priorities. It generates tokens whether
+// or not the response is being read.
 type engine struct {
 	*model
 	name, ip string
@@ -25,55 +27,59 @@ type engine struct {
 	replica
 	pod
 
-	// jobs are not finished, and in their order of arrival.
+	// jobs contains the unfinished jobs in their order of arrival.
 	jobs []*job
-	// cached has the hashes of the prefixes that it has read.
+	// cached contains the hashes of the prompt prefixes in the engine's prefix cache.
 	cached map[uint64]bool
-	// inPass says that a pass of the model has begun. busyFor is the steps that it still takes, with the fraction that earlier
-	// passes have left.
+	// inPass is true during a forward pass. busyFor is the number of steps that the pass still takes, including the
+	// fraction left over from earlier passes.
 	inPass  bool
 	busyFor float64
-	// readInPass are the tokens of prompts that this pass reads.
+	// readInPass is the number of prompt tokens that the current pass processes.
 	readInPass int
 
 	answers, readTokens, generatedTokens int
-	// shown changes only at the end of a pass, as the gauges of vLLM do.
+	// shown contains the values that the metrics report. Like vLLM's gauges, they change only at the end of a pass,
+	// when nextShown replaces them.
 	shown, nextShown gauges
 }
 
 type gauges struct{ running, waiting, cacheTokens int }
 
-// job is one HTTP request at an engine: that of a client, a part of its list of prompts, or a health check.
+// job is one HTTP request at an engine: a client's request, a part of its prompt list, or a health check.
 type job struct {
 	engine *engine
-	// request is nil for a health check.
+	// request is the client's request. It is nil for a health check and for a call to a prefill server.
 	request   *request
 	sequences []*sequence
-	// output has room for all tokens. The ranks that have one sequence of a request each share it.
+	// output carries the generated tokens, and its buffer can hold all of them. If a request's sequences are spread
+	// over several ranks, their jobs share the channel.
 	output chan tokens
-	// first is the index of its first sequence in the answer.
+	// first is the index of the job's first sequence in the response.
 	first int
-	// isSpread says that the engine has chosen its rank.
+	// isSpread is true if the engine, and not the proxy, chose the job's rank.
 	isSpread bool
-	// arrived is when the engine has got the job of a client.
+	// arrived is when the engine received the job. It is set only if request is not nil.
 	arrived time.Duration
-	// lastOutput is when the engine last generated a token for it.
+	// lastOutput is when the engine last generated a token for the job.
 	lastOutput time.Duration
-	// mayHaveMoved says that it arrived just as its data plane ejected another engine, where it may have had its slot.
+	// mayHaveMoved is true if the job arrived just as its proxy Pod ejected another engine, on which the job may have
+	// had its slot.
 	mayHaveMoved bool
 }
 
-// sequence is one answer to one prompt.
+// sequence is one completion of one prompt. It occupies one slot while it runs.
 type sequence struct {
 	prompt
 	isAdmitted bool
-	// unread tokens are of the prompt. unsent ones are generated, and wait for the next event.
+	// unread counts the prompt tokens that the engine has yet to process. unsent counts the generated tokens that wait
+	// for the next event.
 	unread, generated, unsent int
-	// cached is the part of the prompt that the engine did not have to read.
+	// cached is the number of prompt tokens that the engine found in its prefix cache.
 	cached int
 }
 
-// tokens are the next ones of a sequence.
+// tokens is a batch of newly generated tokens of one sequence.
 type tokens struct {
 	sequence, count, cached int
 	last                    bool
@@ -81,7 +87,7 @@ type tokens struct {
 
 func (s *sequence) isFinished() bool { return s.generated == s.answerTokens }
 
-// room returns the tokens of the cache that it takes while it runs.
+// kvCacheTokens returns how many tokens of the KV cache the sequence occupies while it runs.
 func (s *sequence) room() int { return s.tokens() + s.answerTokens }
 
 func (j *job) isFinished() bool {
@@ -101,7 +107,7 @@ func (e *engine) abort(j *job) {
 	e.jobs = slices.DeleteFunc(e.jobs, func(other *job) bool { return other == j })
 }
 
-// unfinished yields the sequences in their order of arrival.
+// unfinished yields the engine's unfinished sequences in their order of arrival.
 func (e *engine) unfinished(yield func(*sequence) bool) {
 	for _, j := range e.jobs {
 		for _, s := range j.sequences {
@@ -112,7 +118,7 @@ func (e *engine) unfinished(yield func(*sequence) bool) {
 	}
 }
 
-// generate makes one step.
+// generate advances the engine by one step.
 func (e *engine) generate(now time.Duration) {
 	if !e.inPass {
 		e.inPass = true
@@ -126,7 +132,7 @@ func (e *engine) generate(now time.Duration) {
 	}
 }
 
-// beginPass admits the sequences that fit, and returns how many tokens of prompts it reads.
+// beginPass admits the sequences that fit, and returns how many prompt tokens the forward pass processes.
 func (e *engine) beginPass() (read int) {
 	var g gauges
 	budget := max(1, e.Faster) * promptBudget
@@ -149,7 +155,8 @@ func (e *engine) beginPass() (read int) {
 	return read
 }
 
-// uncachedTokens returns those that the engine has to read of a prompt, which it then has in its cache.
+// uncachedTokens returns how many tokens of a prompt the engine has to process, and adds the prompt to the prefix
+// cache. It does nothing and returns 0 unless PromptsTakeTime is set.
 func (e *engine) uncachedTokens(p *prompt) int {
 	if !e.PromptsTakeTime {
 		return 0
@@ -164,7 +171,7 @@ func (e *engine) uncachedTokens(p *prompt) int {
 	return uncached
 }
 
-// endPass gives a token to each sequence whose prompt is read.
+// endPass ends a forward pass, and generates one token for each running sequence whose prompt is fully processed.
 func (e *engine) endPass(now time.Duration) {
 	e.shown, e.readTokens = e.nextShown, e.readTokens+e.readInPass
 	for _, j := range e.jobs {
@@ -180,7 +187,8 @@ func (e *engine) endPass(now time.Duration) {
 				j.output <- tokens{sequence: j.first + i, count: s.unsent, cached: s.cached, last: s.isFinished()}
 				s.unsent = 0
 			}
-			// vLLM does not show what has just finished. Where prompts take no time, the next sequence has its place at once.
+			// vLLM's gauges exclude sequences that have just finished. If prompts take no time, a waiting sequence
+			// takes over the slot at once.
 			if s.isFinished() && (e.PromptsTakeTime || e.shown.waiting == 0) {
 				e.shown.running--
 				e.shown.cacheTokens -= s.room()
@@ -198,18 +206,18 @@ func (e *engine) isFrozen(now time.Duration) bool {
 		slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until })
 }
 
-// probeTime is enough for the one answer with which an engine shows that it works again.
+// probeTime is long enough for the one response with which an ejected engine shows that it works again.
 const probeTime = 3 * time.Second
 
-// recoveryTime is how long a data plane may go on avoiding an engine that has been frozen.
+// recoveryTime is how long a proxy Pod may continue to avoid an engine after a freeze has ended.
 var recoveryTime = balancing.DefaultOutliers.MaxEjection() + probeTime
 
 func (e *engine) isHealthy(now time.Duration) bool {
 	return !e.Outage.isAt(now) && !slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until+recoveryTime })
 }
 
-// load returns the sequences that the engine has of the selected requests. All those of a job count until its last has ended,
-// since an answer need not show the end of the others.
+// load returns how many sequences of the selected requests are on the engine. All sequences of a job count until the
+// last one has ended, because a response does not have to show when the others end.
 func (e *engine) load(selected func(*request) bool) (sequences int) {
 	for _, j := range e.jobs {
 		if j.request != nil && selected(j.request) {

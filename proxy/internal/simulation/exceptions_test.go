@@ -2,7 +2,8 @@ package simulation
 
 import "github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 
-// Each exception is explained where it applies. TestLives and TestRandomScenarios print the counts with -v.
+// Each exception to an invariant is explained at the check that applies it. With -v, TestLives and TestRandomScenarios
+// print how often each exception applied.
 
 // These exceptions excuse a missing or incomplete audit record.
 var (
@@ -44,7 +45,7 @@ var (
 	providerTakesCrashers = invariantexceptions.New("quarantine: the provider in a user's own route takes the request")
 )
 
-// These exceptions excuse a wait.
+// These exceptions excuse a request that has waited too long.
 var (
 	noTurnWithoutQueue    = invariantexceptions.New("load: without a queue, an engine serves in order of arrival")
 	behindOtherBystanders = invariantexceptions.New("load: most of the slots that a call waited for went to other bystanders")
@@ -64,7 +65,8 @@ var (
 	heldForReserve        = invariantexceptions.New("wait in the data plane: the priority must leave a reserve")
 )
 
-// These exceptions excuse what a response reports or costs.
+// These exceptions excuse a response that reports the wrong model, comes from another model or server, or is not billed
+// exactly.
 var (
 	namedAfterKeepAlives     = invariantexceptions.New("model name: keep-alives sent the headers first")
 	namedWithoutTrailers     = invariantexceptions.New("model name: keep-alives sent the headers first, and HTTP/1.0 has no trailers")

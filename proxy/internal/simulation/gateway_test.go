@@ -26,7 +26,8 @@ import (
 
 const (
 	controlPlaneAddress = "192.0.2.100:18000"
-	// leaseDelay is how long a report takes through a busy API server, until all replicas of the control plane have it.
+	// leaseDelay is how long a load report takes to reach all control plane replicas through a Lease on a busy API
+	// server.
 	leaseDelay = 200 * time.Millisecond
 )
 
@@ -34,7 +35,8 @@ func planeName(plane int) string { return fmt.Sprint("gateway/plane-", plane) }
 
 func planeAddress(plane int) string { return fmt.Sprintf("192.0.2.%d:80", 101+plane) }
 
-// controlPlane answers reports of load with the rules of the real one. Only its Leases are simulated.
+// controlPlane responds to the proxy Pods' load reports with the real control plane's logic. Only its Leases are
+// simulated.
 type controlPlane struct {
 	models []*model
 
@@ -129,7 +131,8 @@ type dataPlane struct {
 	proxyPod
 }
 
-// startDataPlane starts a real data plane that reports to the control plane.
+// startDataPlane starts a real proxy that reports its load to the simulated control plane. pod is the number of the
+// proxy Pod.
 func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 	n, s := &w.network, w.scenario
 	metrics := slotMetrics{prometheus.NewRegistry()}
@@ -140,7 +143,7 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 		MaxConnections:   s.MaxConnections,
 	}
 	if s.KeepsUsage {
-		options.Registry = metrics.Registry // A life reads all metrics, but only once.
+		options.Registry = metrics.Registry // These scenarios need all metrics, but do not gather them in each step.
 		options.AccessLog = proxy.NewAccessLog(&w.log)
 		t.Cleanup(options.AccessLog.Close)
 	}
@@ -186,7 +189,8 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 
 const usedSlotsMetric = "gangway_proxy_queue_used_slots"
 
-// slotMetrics is a registry for only the metrics of slots. Gathering all metrics after each step would take most of a run.
+// slotMetrics is a registry that ignores all collectors except the one for used slots. Gathering all metrics after each
+// step would take up most of a run's time.
 type slotMetrics struct{ *prometheus.Registry }
 
 func (r slotMetrics) MustRegister(collectors ...prometheus.Collector) {
@@ -204,7 +208,7 @@ func (r slotMetrics) MustRegister(collectors ...prometheus.Collector) {
 	}
 }
 
-// usedSlots returns how many slots the data plane believes to be taken, by team.
+// usedSlots returns how many slots the proxy Pod counts as used, by team.
 func (r slotMetrics) usedSlots() map[string]int {
 	used := map[string]int{}
 	for _, family := range must(r.Gather()) {

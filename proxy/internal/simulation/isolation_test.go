@@ -7,7 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
-// A list of prompts begins on two engines. During that trial, its other parts hold slots that no engine sees.
+// The quarantine at first isolates a prompt list on two engines. During that isolation, the list's other parts hold
+// slots that no engine sees.
 
 func (r *request) noteEngine(e *engine, now time.Duration) {
 	if slices.Contains(r.engines, e) {
@@ -19,14 +20,16 @@ func (r *request) noteEngine(e *engine, now time.Duration) {
 	}
 }
 
-// mayHaveListOnTrial is true until the parts that have waited have arrived at their engines.
+// mayHaveIsolatedList reports whether the quarantine may be restricting a prompt list to two engines. It stays true
+// until the list's waiting parts have had time to reach their engines.
 func (d *deployment) mayHaveListOnTrial(now time.Duration) bool {
 	return len(d.engines) > 2 && slices.ContainsFunc(d.requests, func(r *request) bool {
 		return r.sequences() > 1 && len(r.engines) >= 2 && now <= r.spread+requestquarantine.IsolationTime+2*step
 	})
 }
 
-// outsideTrials is for the promises that take each slot for a sequence in an engine.
+// outsideIsolation wraps a check so that it is skipped while a prompt list may be isolated. It is needed by the
+// invariants that assume that each used slot is a sequence on an engine.
 func outsideTrials(check func(moment) error) func(moment) error {
 	return func(m moment) error {
 		if slotsOfListOnTrial.Applies(m.mayHaveListOnTrial(m.now)) {

@@ -12,41 +12,48 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// A job with long prompts fills an engine while most of its slots are free. These days compare the queue with no queue then.
+// A batch job with long prompts saturates an engine while most of its slots are free. The workloads in this file
+// compare the results with and without a queue in that situation.
 
 const (
-	// The first tokens of a chat beside such a job take at most this long.
+	// chatMedian and chatP95 are the limits for the time to first token of a chat that runs alongside a batch job with
+	// long prompts.
 	chatMedian, chatP95 = 3500 * time.Millisecond, 6 * time.Second
-	// leastThroughput is the share of the prompts without a queue that the engines must read with one.
+	// leastThroughput is the minimum ratio of the prompt tokens processed with a queue to the prompt tokens processed
+	// without one.
 	leastThroughput = 0.97
-	// leastShareOfPriority is what a job gets of the engines beside a job of a lower priority.
+	// leastShareOfPriority is the minimum fraction of the responses that a batch job must get when it competes with a
+	// job of a lower priority.
 	leastShareOfPriority = 0.9
-	// Where nobody gains, the queue may make the median wait longer by this factor, or by this time.
+	// If no client benefits from the queue, the queue may increase the median wait by the factor maxMedianCost or by
+	// maxMedianDelay, whichever is more.
 	maxMedianCost, maxMedianDelay = 1.1, 500 * time.Millisecond
 )
 
-// jobDay is a day on which a job fills the engines.
+// jobDay is a workload in which a batch job saturates the engines.
 type jobDay struct {
 	name  string
 	model func() *model
-	// The calls count that begin between from and until. The day goes on for drain, so that they get their first tokens.
+	// Waits are measured for the calls that begin between from and until. The run continues for drain, so that those
+	// calls get their first tokens.
 	from, until, drain time.Duration
 	expect             []jobExpectation
-	// isMain says that it is no variant.
+	// isMain is true if the workload always runs. The other workloads are variants, which some test tiers skip.
 	isMain bool
 }
 
-// jobExpectation judges a day by its figures with a queue, and without.
+// jobExpectation checks a workload's results with a queue against its results without one.
 type jobExpectation func(t *testing.T, with, without jobFigures)
 
-// jobFigures are those of the time that counts.
+// jobFigures contains the results of one run of a jobDay, without the warm-up period.
 type jobFigures struct {
-	// waits are the sorted times to the first token, by client. answers counts the answered calls, and tokens their output.
+	// waits contains the sorted times to first token, by client. responses counts the successful calls, and tokens
+	// counts their output.
 	waits           map[string][]time.Duration
 	answers, tokens map[string]int
-	// asked is about the number of tokens in the prompts of those calls.
+	// asked is the approximate number of prompt tokens in the successful calls.
 	asked int
-	// read counts the tokens of prompts that were not in a cache, and generated those of answers.
+	// read counts the prompt tokens that were not in a prefix cache, and generated counts the output tokens.
 	read, generated int
 }
 
@@ -54,7 +61,7 @@ func (f jobFigures) median(client string) time.Duration {
 	return medianOf(f.waits[client])
 }
 
-// hitShare returns the share of the prompts that was in a cache.
+// hitShare returns the fraction of prompt tokens that the engines found in a prefix cache.
 func (f jobFigures) hitShare() float64 { return 1 - float64(f.read)/float64(f.asked) }
 
 func (f jobFigures) String() string {
@@ -86,7 +93,7 @@ func medianOf(times []time.Duration) time.Duration {
 	return slices.Sorted(slices.Values(times))[len(times)/2]
 }
 
-// longestMedian returns how long a client may wait in the median, if it would wait for some time without the queue.
+// longestMedian returns the longest acceptable median wait with a queue, given the median wait without one.
 func longestMedian(without time.Duration) time.Duration {
 	return max(time.Duration(maxMedianCost*float64(without)), without+maxMedianDelay)
 }
@@ -99,8 +106,9 @@ func nobodyWaitsLonger(t *testing.T, with, without jobFigures) {
 	}
 }
 
-// burstIsSoonRead is nobodyWaitsLonger for one burst. Its median wait is that of one pass of the engine, and moves by a step with the
-// moments of the readings. It is up to maxMedianDelay longer, so the limit has two steps to spare.
+// burstIsSoonRead is the variant of noClientWaitsLonger for a single burst. The burst's median wait is the duration of
+// one forward pass, and varies by a step with the timing of the metric readings. The queue makes it up to
+// maxMedianDelay longer, so the limit allows two extra steps.
 func burstIsSoonRead(t *testing.T, with, without jobFigures) {
 	if most := longestMedian(without.median("job")) + 2*step; with.median("job") > most {
 		t.Errorf("want the burst to wait at most %v in the median", most)
@@ -115,12 +123,12 @@ func jobGetsAtLeast(share float64) jobExpectation {
 	}
 }
 
-// summaries is a job whose answers have about so many tokens, and are no streams.
+// summaries returns a batch job with non-streaming responses of between tokens and 1.5 times tokens.
 func summaries(workers, promptBytes, tokens int) *client {
 	return &client{Name: "job", Planes: bothPlanes, Workers: workers, PromptBytes: promptBytes, Tokens: tokens, ExtraTokens: tokens / 2}
 }
 
-// shortChats are independent people with short prompts.
+// shortChats returns a client that simulates independent users with short prompts.
 func shortChats(perSecond float64, tokens int) *client {
 	return &client{
 		Name: "chat", Planes: bothPlanes, PerSecond: perSecond, AtRandom: true, PromptBytes: 200, Tokens: tokens, ExtraTokens: tokens / 2, Stream: true,
@@ -274,7 +282,7 @@ var jobDays = []jobDay{
 		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
 	},
 	{
-		// Each data plane can have one such prompt waiting, beside the one that the engine reads.
+		// Each proxy Pod can have one long prompt waiting, in addition to the prompt that the engine is processing.
 		name: "prompts that take 2 seconds", until: 200 * time.Second,
 		model:  func() *model { return onVLLM(1, 64, shortChats(1, 50), summaries(12, 32000, 1)) },
 		expect: []jobExpectation{chatWaitsAtMost(8*time.Second, 12*time.Second), enginesStayBusy},

@@ -8,28 +8,32 @@ import (
 	"time"
 )
 
-// This file ends the trouble of a life, and judges what is left of it.
+// This file ends a scenario's failure or overload, and checks that the proxy Pods recover completely.
 
-// countersOfWork are the gauges that must be 0 in a data plane without requests.
+// countersOfWork are the gauges that must be 0 in a proxy Pod without requests.
 var countersOfWork = []string{
 	usedSlotsMetric, "gangway_proxy_active_requests", "gangway_proxy_buffered_body_bytes",
 	"gangway_proxy_model_open_requests", "gangway_proxy_model_waiting_requests", "gangway_proxy_role_open_requests",
 }
 
-// maxRounds is how many rounds of requests a data plane gets to use each server. The first rounds can be its probes.
+// maxRounds is how many rounds of requests a proxy Pod gets to show that it uses every server. The Pod may spend the
+// first rounds on probes.
 const maxRounds = 4
 
-// afterwards is what a life has left when its trouble has been over for recoveryTime.
+// afterwards is the state of a run after its failure or overload has been over for at least recoveryTime.
 type afterwards struct {
-	// leftovers describes the counters that are not 0, and unused the servers that get no requests.
+	// leftovers describes the counters that have not returned to 0, and unused describes the servers that receive no
+	// requests.
 	leftovers, unused []string
-	// overLimit is nil, or the only open request of a client, which its limit on open requests has kept from an answer.
+	// overLimit is a request that failed although it was the only open request of a client whose maxOpenRequests is 1.
+	// It is nil if there is no such request.
 	overLimit *request
-	// auditCounters are by the number of the proxy Pod.
+	// auditCounters contains the audit log's metrics, by the number of the proxy Pod.
 	auditCounters map[int]auditCounters
 }
 
-// endTrouble is for a world whose clients have left.
+// endTrouble repairs all engines, waits for the proxy Pods to recover, and records their state in r.afterwards. The
+// clients must already have disconnected.
 func (r *record) endTrouble(t *testing.T) {
 	w := r.world
 	w.locked(func() {
@@ -38,7 +42,7 @@ func (r *record) endTrouble(t *testing.T) {
 		}
 	})
 	w.publish(t)
-	for end := w.now + logTime; w.hasWork() && w.now < end; { // Engines that were frozen finish what they have kept.
+	for end := w.now + logTime; w.hasWork() && w.now < end; { // Let the engines that were frozen finish their remaining jobs.
 		w.generate()
 	}
 	pause := max(recoveryTime, w.timeUntilAuditLogRecovers())
@@ -81,7 +85,8 @@ func (r *record) findLeftovers() {
 	}
 }
 
-// useEachServer sends rounds of short requests for the model's own name, until each of its servers has answered through a data plane.
+// useEachServer sends rounds of short requests for the model's own name through one proxy Pod, until each of the
+// model's servers has served a request. It records the servers that are still unused after maxRounds.
 func (r *record) useEachServer(t *testing.T, d *deployment, plane int) {
 	var servers []*engine
 	unused := map[string]int{}
@@ -115,7 +120,7 @@ func (r *record) useEachServer(t *testing.T, d *deployment, plane int) {
 	}
 }
 
-// sendRound sends some calls at once with the key of a client, and returns them when they have ended.
+// sendRound sends several calls at once with the named client's API key, and returns them when they have ended.
 func (r *record) sendRound(t *testing.T, name string, to *deployment, plane, calls int) (round []*call) {
 	w := r.world
 	c := &client{Name: name, Planes: []int{plane}, Tokens: 2, Parser: strictParser, Timeout: 5 * time.Second, Way: to.ownWay()}

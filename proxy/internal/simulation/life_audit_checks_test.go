@@ -21,13 +21,14 @@ import (
 // This file compares the audit records with what the clients sent, what the backends received, and what the endpoint responded.
 
 const (
-	// An open request reserves about openRecordSize in addition to its prompt, and a finished one keeps at most finishedRecordSize.
+	// In the audit buffer, an open request reserves about openRecordSize bytes in addition to its prompt, and a
+	// finished request keeps at most finishedRecordSize.
 	openRecordSize, finishedRecordSize = 44 << 10, 4 << 10
-	// firstExportWait is how long after its start a proxy Pod holds requests until its first export has a result.
+	// firstExportWait is how long after its startup a proxy Pod buffers requests while its first export has no result.
 	firstExportWait = 10 * time.Second
 )
 
-// auditedRequests yields the requests of all teams, if the life has an audit log.
+// auditedRequests yields the requests of all teams if the scenario has an audit log, and nothing otherwise.
 func (r *record) auditedRequests(yield func(*request) bool) {
 	if r.HasAuditLog {
 		r.allRequests(yield)
@@ -50,15 +51,16 @@ func (r *record) asksOnlyForAuditedModels(try *request) bool {
 	return try.deployment.IsNeighbor || !slices.ContainsFunc(r.modelsAt(try.way()), func(m *model) bool { return !r.isAudited(m.backendName()) })
 }
 
-// involvesAuditedBackend reports whether a request was routed to a backend that is not excluded, or has reached one.
+// involvesAuditedBackend reports whether a request was routed to, or has reached, a backend that is not excluded from
+// the audit log.
 func (r *record) involvesAuditedBackend(try *request) bool {
-	// If an alias has both kinds of models, only the access log shows which of them was chosen.
+	// If an alias has both audited and excluded models, only the access log shows which of them was chosen.
 	return r.asksOnlyForAuditedModels(try) || r.isServed(try) ||
 		slices.ContainsFunc(r.modelsTriedBy(try), func(m *model) bool { return r.isAudited(m.backendName()) })
 }
 
-// isServed reports whether the guarantee of Reject covers a request. A backend that is not excluded has received it, or it was routed
-// to such a backend first and an excluded fallback has received it.
+// isServed reports whether the guarantee of auditLogOnFailure: Reject covers a request. It does if an audited backend
+// received the request, or if the request was first routed to an audited backend and an excluded fallback received it.
 func (r *record) isServed(try *request) bool {
 	if try.receipts == nil {
 		return false
@@ -73,7 +75,8 @@ func (r *record) isServed(try *request) bool {
 	})
 }
 
-// inProxy returns the period in which a proxy Pod had a request. It can continue after the client has left.
+// inProxy returns the period during which a proxy Pod handled a request. The period can continue after the client has
+// disconnected.
 func (r *record) inProxy(try *request) period {
 	p := period{From: try.sent, Until: try.sent + step}
 	for _, line := range r.world.log.lines[try.number] {
@@ -84,7 +87,8 @@ func (r *record) inProxy(try *request) period {
 
 func (p period) overlaps(other period) bool { return p.From <= other.Until && other.From <= p.Until }
 
-// bufferUse returns an upper estimate of the space that the selected requests of a proxy Pod needed at one time.
+// bufferUse returns an upper estimate of the bytes that the selected requests needed in a proxy Pod's audit buffer at
+// the given time.
 func (r *record) bufferUse(pod int, at time.Duration, openSize int, selected func(*request) bool) (size int) {
 	for other := range r.allRequests {
 		if other.sent > at {
@@ -102,7 +106,7 @@ func (r *record) bufferUse(pod int, at time.Duration, openSize int, selected fun
 	return size
 }
 
-// releaseOf returns when the record of a finished request no longer needed space in the buffer.
+// releaseOf returns when the audit record of a finished request no longer needed space in the buffer.
 func (r *record) releaseOf(try *request) time.Duration {
 	record := r.auditRecordOf(try)
 	if record.confirmed == never && r.stoppedDuringFailure(try.pod) {
@@ -111,13 +115,14 @@ func (r *record) releaseOf(try *request) time.Duration {
 	return min(record.confirmed, record.lastSent)
 }
 
-// teamFillsBuffer reports whether a request's own team needed more than half of the buffer while the request was open. What other
-// teams need is never an excuse.
+// teamFillsBuffer reports whether a request's own team needed more than half of the audit buffer while the request was
+// open. The usage of other teams is never an excuse.
 func (r *record) teamFillsBuffer(try *request) bool {
 	open := r.inProxy(try)
 	for at := open.From; at <= open.Until; at += step {
 		use := r.bufferUse(try.pod, at, openRecordSize, func(other *request) bool {
-			// A request takes no space while it waits in a queue. With Drop, a served request may have no record.
+			// A request takes no space in the audit buffer while it waits in a queue. With Drop, a served request may
+			// have no record.
 			return other == try || other.deployment.Team == try.deployment.Team && r.isServed(other) && other.receipts[0].at <= at+step
 		})
 		if use > r.AuditBufferSize/2 {
@@ -127,8 +132,8 @@ func (r *record) teamFillsBuffer(try *request) bool {
 	return false
 }
 
-// unservedFillBuffer reports whether the requests that reached no backend were short of space when one of them ended. They share
-// a sixteenth of the buffer, and their prompts may use half of that.
+// unservedFillBuffer reports whether the requests that were not served were short of audit buffer space when the given
+// request ended. They share a sixteenth of the buffer, and their prompts may use half of that.
 func (r *record) unservedFillBuffer(try *request) bool {
 	end := r.inProxy(try).Until
 	use := r.bufferUse(try.pod, end, openRecordSize/4, func(other *request) bool {
@@ -142,7 +147,8 @@ func (r *record) stoppedDuringFailure(pod int) bool {
 	return p.stopped != never && p.stopped-p.lastFailed <= exportPause
 }
 
-// wasRejectedByAuditLog looks at the access log, because the client can get the error of an earlier attempt instead.
+// wasRejectedByAuditLog reports whether the audit log rejected a request. It reads the access log, because the client
+// may receive the error of an earlier attempt instead.
 func (r *record) wasRejectedByAuditLog(try *request) bool {
 	for _, line := range r.world.log.lines[try.number] {
 		if strings.Contains(line.Error+line.Fallback, "audit log cannot record") {
@@ -152,18 +158,21 @@ func (r *record) wasRejectedByAuditLog(try *request) bool {
 	return false
 }
 
-// wasRightlyRejected reports whether the audit log has rejected a request for one of the reasons that Reject allows.
+// wasRightlyRejected reports whether the audit log rejected a request for one of the reasons that auditLogOnFailure:
+// Reject allows.
 func (r *record) wasRightlyRejected(try *request) bool {
 	if !r.HasAuditLog || r.mayDrop() || !r.wasRejectedByAuditLog(try) {
 		return false
 	}
 	p, open := r.world.audit.pods[try.pod], r.inProxy(try)
-	// A healthy endpoint confirms the first export at once, and requests must wait for that.
+	// A healthy endpoint confirms the first export at once, and requests must wait for that confirmation instead of
+	// being rejected.
 	hasNeverWorked := p.firstConfirmed > p.started+step && try.sent <= p.firstConfirmed
 	return hasNeverWorked || slices.ContainsFunc(p.lockouts, open.overlaps) || r.teamFillsBuffer(try)
 }
 
-// waitedForFirstExport reports whether a request arrived at a new proxy Pod whose first export had no result yet.
+// waitedForFirstExport reports whether a request had to wait because it arrived at a new proxy Pod whose first audit
+// export had no result yet.
 func (r *record) waitedForFirstExport(try *request) bool {
 	if !r.HasAuditLog || r.mayDrop() {
 		return false
@@ -172,12 +181,13 @@ func (r *record) waitedForFirstExport(try *request) bool {
 	return try.sent+step < min(p.firstConfirmed, p.started+firstExportWait)
 }
 
-// lostATryToAuditLog reports whether the audit log had to reject one of the tries of a call, which then has fewer left for a trouble.
+// lostAttemptToAuditLog reports whether the audit log had to reject one of a call's attempts. The call then has fewer
+// retries left to survive other failures.
 func (r *record) lostATryToAuditLog(c *call) bool {
 	return r.hasAuditedTry(c, r.wasRightlyRejected)
 }
 
-// wasDelayedByAuditLog reports whether the audit log had to reject or hold one of the tries of a call.
+// wasDelayedByAuditLog reports whether the audit log had to reject or buffer one of a call's attempts.
 func (r *record) wasDelayedByAuditLog(c *call) bool {
 	return r.lostATryToAuditLog(c) || r.hasAuditedTry(c, r.waitedForFirstExport)
 }
@@ -235,7 +245,7 @@ func (j *judge) eachRequestHasOneAuditRecord() {
 			j.violate(violation{kind: "a request to an excluded model is recorded", detail: r.String()}, r)
 		case isRecorded:
 			j.compareAuditRecord(r, record)
-		// A request whose client left before the proxy read it has no line in the access log either.
+		// If a client disconnects before the proxy reads its request, the request has no line in the access log either.
 		case !isAudited, !isServed && j.world.log.lines[r.number] == nil:
 		case isServed:
 			lost[r.pod]++
@@ -251,8 +261,9 @@ func (j *judge) eachRequestHasOneAuditRecord() {
 	}
 }
 
-// mayLoseAnyRecord never excuses a served request with Reject. Its proxy Pod must wait for the endpoint until the drain timeout,
-// which is longer than any failure in a life.
+// mayLoseAnyRecord reports whether a proxy Pod's shutdown or a rejected export excuses a lost audit record. With
+// Reject, it never excuses a served request: the proxy Pod must wait for the endpoint until the drain timeout, which is
+// longer than any simulated failure.
 func (j *judge) mayLoseAnyRecord(r *request, record *exportedRecord) bool {
 	mayStop := j.mayDrop() || !j.isServed(r)
 	return mayStop && recordLostAtShutdown.Applies(j.stoppedDuringFailure(r.pod)) || j.mayDrop() && recordDroppedAsRefused.Applies(record.wasRefused)
@@ -299,15 +310,16 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 		return
 	}
 	expect(hasPrompt, "the record has another prompt")
-	// A client that leaves or loses its connection has not read everything that it was sent.
+	// A client that disconnects or loses its connection may not have read everything that the proxy sent.
 	output := span.Get("gen_ai.output.messages")
 	tokens, hasReadAll := strings.Count(output, tokenText), r.result.outcome == answered || r.result.outcome == refused
 	expect(tokens == r.receivedTokens || tokens > r.receivedTokens && !hasReadAll, "the record has another response")
 	expect(!strings.Contains(output, "data: "), "the record has the raw events of a stream")
 }
 
-// mayLackPrompt is for a request that has reached no backend. Authentication refuses a client that may not use a private
-// model before the audit log sees the prompt.
+// mayLackPrompt reports whether the audit record of a request that was not served may omit the prompt. Lack of space is
+// one excuse. The other is that authentication rejects a client that may not use a private model before the audit log
+// sees the prompt.
 func (j *judge) mayLackPrompt(r *request) bool {
 	line := j.world.log.lines[r.number][0]
 	return outsiderLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound) || unservedLacksPrompt.Applies(j.unservedFillBuffer(r))

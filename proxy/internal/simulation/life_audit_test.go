@@ -9,19 +9,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// This file adds the audit log to a life, with failures of its endpoint, a second team, and a flood of large prompts.
+// This file adds the audit log to a scenario, with failures of its endpoint, a second team, and a flood of large
+// prompts.
 
 const (
-	// auditRecordSize holds the largest prompt of any life, so no record may be truncated.
+	// auditRecordSize is large enough for the largest prompt in any scenario, so no record may be truncated.
 	auditRecordSize = 256 << 10
-	// The small buffer holds about 70 open requests, and the large one holds the requests of any trouble.
+	// The small audit buffer holds about 70 open requests, and the large buffer holds the requests of any failure
+	// scenario.
 	smallAuditBuffer, largeAuditBuffer = 4 << 20, 32 << 20
 	exportRetryAfter                   = 7 * time.Second
 	// exportPause is the longest time between two attempts to export to a failing endpoint.
 	exportPause = exportRetryAfter
-	// exportTimeout is how long a proxy Pod waits for a silent endpoint.
+	// exportTimeout is how long a proxy Pod waits for an audit endpoint that does not respond.
 	exportTimeout = 30 * time.Second
-	// deliveryTime covers the retries after which a poison record is sent without its content.
+	// deliveryTime covers the retries after which a poison record (a record that the endpoint always rejects) is sent
+	// without its content.
 	deliveryTime = time.Minute
 )
 
@@ -31,19 +34,21 @@ type auditSettings struct {
 	AuditBufferSize int
 	// AuditExcludes is the value of auditLogExcludeModels.
 	AuditExcludes string
-	// AuditFailures are in the order of their start. If two overlap, the earlier one applies.
+	// AuditFailures are sorted by start time. If two overlap, the earlier one applies.
 	AuditFailures []failureWindow
 	AuditMove     endpointMove
 }
 
-// endpointMove is an outage from which the original host never recovers. The operator first names a host that does not work either,
-// and then a working one. The zero value means that the endpoint does not move.
+// endpointMove is an outage of the audit endpoint from which the original host never recovers. The operator first
+// configures a mistyped host that does not work either, and then a working host. The zero value means that the endpoint
+// does not move.
 type endpointMove struct {
 	begins                         time.Duration
 	ofOriginalHost, ofMistypedHost endpointFailure
 }
 
-// These times count from the start of an endpointMove.
+// The operator configures the mistyped host and then the working host at these times after the start of an
+// endpointMove.
 const mistypedAfter, correctedAfter = 2 * time.Second, 5 * time.Second
 
 func (m endpointMove) hostAt(now time.Duration) auditHost {
@@ -83,14 +88,16 @@ func addAuditLog(s *setup, random *rand.Rand) {
 	}
 }
 
-// addNeighbor adds a model whose engine has capacity for all requests, so that they affect the others only through the audit log.
+// addNeighbor adds a model whose engine has capacity for all of its requests, so that they affect other models only
+// through the audit log.
 func (s *setup) addNeighbor(team, name string, clients ...*client) *model {
 	m := &model{Team: team, Name: name, IsNeighbor: true, Engines: 1, Slots: 1000, NoQueue: true, StreamInterval: 100, Clients: clients}
 	s.neighbors = append(s.neighbors, m)
 	return m
 }
 
-// floodAuditLog lets the first team ask for more than the small buffer holds. Shorter prompts then take the space that is left.
+// floodAuditLog makes the first team send more prompt data than the small audit buffer holds. Shorter prompts then take
+// the space that is left.
 func (s *setup) floodAuditLog(at time.Duration) {
 	large := &client{Name: "archive", From: at, AtOnce: 30, Tokens: 40, PromptBytes: 80_000}
 	short := &client{Name: "archive", From: at + step, AtOnce: 20, Tokens: 40, PromptBytes: 2000}
@@ -99,8 +106,9 @@ func (s *setup) floodAuditLog(at time.Duration) {
 		large.AtOnce, large.PromptBytes, short.AtOnce, short.PromptBytes, s.Team, time.Duration(large.Tokens)*step)
 }
 
-// failAuditEndpoint adds up to three failures: before the proxy Pods start, around the time of a Gateway restart, and at the end.
-// Only the last one can be long, so that most requests still reach the life's trouble.
+// failAuditEndpoint adds up to three failures of the audit endpoint: before the proxy Pods start, around the time of a
+// Gateway restart, and at the end. Only the last failure can be long, so that most requests are still exposed to the
+// scenario's main failure.
 func (s *setup) failAuditEndpoint(random *rand.Rand) {
 	middle, late := pick(random, 7*time.Second, 11*time.Second), s.duration-5*time.Second
 	periods := []period{
@@ -116,7 +124,7 @@ func (s *setup) failAuditEndpoint(random *rand.Rand) {
 	for _, p := range periods {
 		s.AuditFailures = append(s.AuditFailures, failureWindow{p, pick(random, endpointFailures...)})
 	}
-	// Consecutive seeds cover all failures, as they cover all troubles.
+	// Consecutive seeds cover all endpoint failures, just as they cover all entries of troubles.
 	s.AuditFailures[len(periods)-1-random.IntN(2)].failure = endpointFailures[s.seed%uint64(len(endpointFailures))]
 	for _, window := range s.AuditFailures {
 		s.at(window.From, "Until %v, the audit log's endpoint %s.", window.Until, window.failure)
@@ -135,14 +143,15 @@ func (s *setup) moveAuditEndpoint(random *rand.Rand) {
 	s.at(m.begins+correctedAfter, "Change auditLogEndpoint and its Secret to a working host.")
 }
 
-// auditCounters are the metrics of one proxy Pod at the end of a life.
+// auditCounters contains the audit log metrics of one proxy Pod at the end of a run.
 type auditCounters struct {
 	bufferBytes float64
-	// records is by the label result.
+	// records counts the audit records by the value of the metric's result label.
 	records map[string]int
 }
 
-// timeUntilAuditLogRecovers returns how long it can still take until each proxy Pod has seen the endpoint work again.
+// timeUntilAuditLogRecovers returns the longest time that can still pass until every proxy Pod has seen the audit
+// endpoint work again.
 func (w *world) timeUntilAuditLogRecovers() time.Duration {
 	if !w.HasAuditLog {
 		return 0
@@ -150,7 +159,8 @@ func (w *world) timeUntilAuditLogRecovers() time.Duration {
 	return w.AuditFailures[len(w.AuditFailures)-1].Until + exportTimeout + exportPause - w.now
 }
 
-// awaitAuditRecords waits until the buffers are empty, at most for deliveryTime. It returns the counters of each proxy Pod.
+// awaitAuditRecords waits for up to deliveryTime until the audit buffers of the running proxy Pods are empty. It
+// returns the counters of each proxy Pod.
 func (w *world) awaitAuditRecords() (all map[int]auditCounters) {
 	const interval = 5 * time.Second
 	for end, isWaiting := w.now+deliveryTime, w.HasAuditLog; isWaiting && w.now < end; {

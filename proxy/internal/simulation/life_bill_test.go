@@ -16,17 +16,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
-// prices are those of the models with PricesCache. The provider has none.
+// prices contains the token prices of the models when PricesCache is set. The provider has no price.
 var prices = spending.Prices{modelName: priceTimes(1), canaryName: priceTimes(2), spareName: priceTimes(3), retiredName: priceTimes(4)}
 
 func priceTimes(n int64) spending.Price {
 	return spending.Price{Input: spending.Money{Units: 10 * n}, CachedInput: spending.Money{Units: n}, Output: spending.Money{Units: 40 * n}}
 }
 
-// bill is a number of tokens.
+// bill is the number of input and output tokens of a request.
 type bill struct{ input, output int64 }
 
-// ledger has the bill of each client and user for each model, as kubectl gangway usage shows it.
+// ledger contains the usage of each client and user for each model, as kubectl gangway usage shows it.
 type ledger map[ledgerKey]spending.Row
 
 type ledgerKey struct{ client, user, model string }
@@ -54,7 +54,8 @@ func (w *world) readLedger() ledger {
 	return all
 }
 
-// work returns what the engines do for the whole answer to a call. They read a prompt once for all its choices.
+// work returns the tokens that the engines process for a complete response to the call. A prompt counts once, however
+// many choices it has.
 func (c *call) work() bill {
 	input := 0
 	for _, p := range readPrompts(gjson.ParseBytes(c.body()).Map(), c.tokens) {
@@ -76,7 +77,8 @@ func (j *judge) usageIsBilledExactly() {
 	}
 }
 
-// generated leaves out the one token with which the data plane frees a hand-over that decode has refused.
+// generated returns how many tokens the engines have generated for the request. It excludes the one-token call with
+// which the proxy frees a prefill server's blocks after the decode server has rejected the request.
 func (r *request) generated() (tokens int64) {
 	for _, j := range r.jobs {
 		for _, s := range j.sequences {
@@ -88,13 +90,15 @@ func (r *request) generated() (tokens int64) {
 	return tokens
 }
 
-// faultOfBill returns what is wrong with the tokens of a request in the access log, or "".
+// billingError describes what is wrong with a request's token counts in the access log, or returns "" if they are
+// correct.
 func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
 	billed, work := bill{line.InputTokens, line.OutputTokens}, r.work()
 	isWhole := !billOfPartialAnswer.Applies(r.result.outcome != answered || len(r.result.flaws) > 0 || r.InBackground)
-	// An engine can generate some more tokens before it notices that its client has left.
+	// An engine can generate a few more tokens before it notices that its client has disconnected.
 	isWhatEnginesDid := billed.input == work.input && billed.output <= r.generated() || billed == bill{} && r.generated() == 0
-	// vLLM's usage for a list has the cached tokens of only one prompt, so those of the others can only be estimated.
+	// vLLM's usage for a prompt list includes the cached tokens of only one prompt, so the cached tokens of the other
+	// prompts can only be estimated.
 	usageLacksCache := billOfListCache.Applies(r.Prompts > 1 && j.PricesCache)
 	switch {
 	case isWhole && (billed != work || line.Estimated && !usageLacksCache):
@@ -111,17 +115,19 @@ func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
 	return ""
 }
 
-// losesItsCache judges each streamed chat with one answer that has begun at an engine of a model, also if its client stops it.
+// losesItsCache reports whether the access log lacks the cached token count that the engine reported. It checks each
+// streaming chat with one choice that a model's engine has begun to serve, even if the client then canceled it.
 func (r *request) losesItsCache(line *accesslog.Record) bool {
 	hasBegun := line.InputTokens > 0 && line.OutputTokens > 0 && r.jobs != nil && !r.lastEngine().isProvider
 	if r.api() != chatAPI || !r.Stream || r.sequences() > 1 || !hasBegun {
 		return false
 	}
-	// The cached tokens of a pair are those of prefill.
+	// With prefill and decode, the log has the prefill server's cached tokens.
 	return line.Estimated || !billOfPairCache.Applies(r.deployment.PrefillDecode) && line.CachedTokens != int64(r.lastJob().sequences[0].cached)
 }
 
-// rowOf returns what a request adds to the usage: its line in the access log, unless a fetch has corrected that.
+// rowOf returns what a request should add to the usage totals. The values come from its access log line, unless the
+// fetch of a background response has corrected them.
 func (j *judge) rowOf(r *request, line accesslog.Record) (row spending.Row) {
 	if r.InBackground && r.result.outcome == answered {
 		line.InputTokens, line.OutputTokens, line.Estimated = r.work().input, r.work().output, false

@@ -5,11 +5,13 @@ import (
 	"testing"
 )
 
-// livesOf returns the lives of a seed. They all have the same trouble, and the next seed has the next trouble. Among them, each two
-// features are both on, both off, and each on alone. The first life has all features.
+// livesOf returns the test cases of a seed. They all have the same trouble (failure scenario), and the next seed has
+// the next trouble. For every pair of features, there is a case with both on, a case with both off, and a case with
+// each on alone. The first case has all features.
 //
-// Each feature is off in half of the lives, and no two features in the same half. So neither half contains the other, and since
-// none has the first life, any two overlap. Eight lives are enough for 35 features (Kleitman and Spencer, 1973).
+// Each feature is off in half of the cases, and no two features are off in the same half. So neither half contains the
+// other, and because no half includes the first case, any two halves overlap. Eight cases are enough for 35 features
+// (Kleitman and Spencer, 1973).
 func livesOf(seed uint64) []life {
 	first := life{seed: seed, trouble: troubles[(seed+uint64(len(troubles))-1)%uint64(len(troubles))]}
 	var halves []uint
@@ -31,7 +33,8 @@ func livesOf(seed uint64) []life {
 	return lives
 }
 
-// halvesOf returns as bits all ways to choose half of so many lives, without the first life.
+// halvesOf returns a bit mask for each way to choose half of the given number of test cases without choosing the first
+// case.
 func halvesOf(lives int) (halves []uint) {
 	for half := uint(0); half < 1<<lives; half += 2 {
 		if bits.OnesCount(half) == lives/2 {

@@ -7,18 +7,18 @@ import (
 	"time"
 )
 
-// A shared alias or a fallback adds models that have the same features as the first model.
+// The features for a shared alias and a fallback add models, which get the same features as the first model.
 
-// feature is something that a life can have. Any features can be combined. An API is a further kind of request that the clients
-// send, so that the APIs meet each other too.
+// feature is a product feature that a test case can turn on. Any set of features can be combined. A feature for an API
+// adds a kind of request to those that the clients already send, so that the APIs are also tested together.
 type feature struct {
 	name string
-	// add changes the scenario, and says how a person gets the same on a cluster. It comes after the trouble, and after the
-	// features before it.
+	// add changes the scenario, and records the manifest fields and steps that reproduce the change on a cluster. It
+	// runs after the trouble's cause function, and after the features that precede it in the list.
 	add func(s *setup, random *rand.Rand)
 }
 
-// The promises know these features by name.
+// The invariant checks refer to these features by name.
 const (
 	queueFeature, idleClientFeature        = "queue", "idle-client"
 	sharedAliasFeature, ownFallbackFeature = "shared-alias", "own-fallback"
@@ -65,7 +65,8 @@ var features = []feature{
 		s.set(backendPolicy, "keepAlive: {interval: %v}", s.KeepAlive)
 	}},
 	{"limits", func(s *setup, random *rand.Rand) {
-		// Only the clients of a trouble reach these limits, and the clients below have their own refusals.
+		// Only the clients that cause the failure or overload reach these limits. The clients that are added below are
+		// each rejected for a reason of their own.
 		s.TokensPerMinute, s.WaitOnLimit, s.LimitSeconds = 200_000, !oneIn(random, 3), 3
 		s.set(tokenPolicy, "tokensPerMinute: %d", s.TokensPerMinute)
 		if s.WaitOnLimit {
@@ -82,7 +83,7 @@ var features = []feature{
 	}},
 	{"fallback", func(s *setup, _ *rand.Rand) { s.Fallback = true }},
 	{"scale-to-zero", func(s *setup, _ *rand.Rand) {
-		s.Sleeps = s.Outage.Kind != vanishes // A request would bring the servers back.
+		s.Sleeps = s.Outage.Kind != vanishes // With scale to zero, a request would bring the vanished servers back.
 		s.before("Wait until the models with scaleToZero have no Pods.")
 	}},
 	{"alias", func(s *setup, _ *rand.Rand) { s.Alias = aliasName }},
@@ -96,7 +97,8 @@ var features = []feature{
 			c.Planes = bothPlanes
 		}
 	}},
-	// A promise needs this client, which has a key and the highest priority, and sends nothing.
+	// The check idleClientChangesNothing needs this client, which has an API key and the highest priority, and sends
+	// nothing.
 	{idleClientFeature, func(s *setup, _ *rand.Rand) {
 		s.Clients = append(s.Clients, &client{Name: idleClient, Priority: 2})
 	}},
@@ -116,7 +118,8 @@ var features = []feature{
 	{"audit-log", addAuditLog},
 	{"cache-isolation", isolateCaches},
 	{"short-prompts-first", func(s *setup, _ *rand.Rand) { s.ShortPromptsFirst = true }},
-	// A feature that changes the model belongs above, so that the further models get it too.
+	// A feature that changes the model must come before this line, so that the models that are added below copy the
+	// change.
 	{sharedAliasFeature, shareAlias},
 	{ownFallbackFeature, fallBackToOwnModel},
 	{"private", makePrivate},

@@ -7,14 +7,17 @@ import (
 	"time"
 )
 
-// This file has the features that put further models on the host. These models copy the features that the first model has so far.
+// This file contains the features that add more models to the host. Each added model copies the features that the first
+// model has at that point.
 
 const aliasName, canaryName, spareName, retiredName = "assistant", "canary", "spare", "retired"
 
-// enginesOfStandIn have room for all calls during an outage.
+// enginesForOutage is the number of engines of the model that takes over during an outage. They have enough capacity
+// for all calls.
 const enginesOfStandIn = 4
 
-// shareAlias adds a canary, which has the trouble of the first model. But its new version is good, and it loses no worker.
+// shareAlias adds a canary model that shares an alias with the first model. The canary suffers the same failures as the
+// first model, except that its new version works and it does not lose a worker.
 func shareAlias(s *setup, random *rand.Rand) {
 	s.Alias, s.SharesAlias, s.Weight = aliasName, true, 60
 	canary := s.addModel(canaryName)
@@ -33,9 +36,11 @@ func shareAlias(s *setup, random *rand.Rand) {
 	s.addBystander(&client{Name: "talk", PerSecond: 0.6, Turns: 4, SystemBytes: 400, Forms: app.Forms, Stream: app.Stream, Planes: app.Planes})
 }
 
-// prepareForOutage lets either the first model or the canary go down. The other model answers for both.
+// prepareForOutage chooses whether the first model or the canary goes down. The other model must then serve the
+// requests of both.
 func prepareForOutage(s *setup, canary *model, random *rand.Rand) {
-	// The canary of docs/guide/canary.md falls back to the first model. Others have no fallback, or the provider.
+	// The canary in docs/guide/canary.md falls back to the first model. Other canaries have no fallback, or fall back
+	// to the provider.
 	canary.FallsBackTo = pick(random, modelName, "", canary.FallsBackTo)
 	if oneIn(random, 3) {
 		s.Outage, canary.Outage, s.Engines = outage{}, s.Outage, enginesOfStandIn
@@ -44,8 +49,9 @@ func prepareForOutage(s *setup, canary *model, random *rand.Rand) {
 	canary.NoQueue, canary.QueueTimeout = false, time.Second
 }
 
-// fallBackToOwnModel adds a spare model, and the two name each other. Most troubles let few requests fail. So some calls ask for a
-// retired model without replicas, which falls back to the name that the other calls ask for.
+// fallBackToOwnModel adds a spare model, and makes it and the first model each other's fallback. Most troubles fail
+// only a few requests. To exercise the fallback anyway, some calls ask for a retired model without replicas, which
+// falls back to the name that the other calls use.
 func fallBackToOwnModel(s *setup, random *rand.Rand) {
 	spare := s.addModel(spareName)
 	s.FallsBackTo, spare.FallsBackTo = spareName, modelName
@@ -61,14 +67,15 @@ func fallBackToOwnModel(s *setup, random *rand.Rand) {
 	retired.Engines, retired.IsStopped, retired.Sleeps = 0, true, false
 	s.FormerName, retired.FallsBackTo = retiredName, cmp.Or(s.Alias, modelName)
 
-	// The user's own route has no gatewayRef.fallback, so docs/queue.md asks for a queue that holds a whole job with long prompts.
+	// A user-defined route has no gatewayRef.fallback, so docs/queue.md requires a queue that is long enough for a
+	// whole batch job with long prompts.
 	needsLongQueue := s.Fallback && slices.ContainsFunc(s.troubleClients, func(c *client) bool { return c.Name == "job" })
 	if !s.NoQueue && !needsLongQueue && !oneIn(random, 3) {
-		s.MaxWaiting = 20 // A load fills this queue.
+		s.MaxWaiting = 20 // An overload fills a queue of this length.
 	}
 }
 
-// addModel adds a smaller model without clients, names or troubles of its own.
+// addModel adds a smaller copy of the first model, without its clients, its alias, its provider route or its failures.
 func (s *setup) addModel(name string) *model {
 	s.SharesHost = true
 	m := *s.model
@@ -80,7 +87,7 @@ func (s *setup) addModel(name string) *model {
 	return &m
 }
 
-// modelsAt returns the models that have the name of a way.
+// modelsAt returns the models that serve a target's host and model name.
 func (s *setup) modelsAt(w way) []*model {
 	if w.host == ownHost {
 		return s.models[:1]
@@ -88,7 +95,7 @@ func (s *setup) modelsAt(w way) []*model {
 	return slices.DeleteFunc(slices.Clone(s.models), func(m *model) bool { return m.name() != w.name && m.Alias != w.name })
 }
 
-// fallbacksAt returns the names to which the requests of a way can fall back.
+// fallbacksAt returns the model names to which the requests for a target can fall back.
 func (s *setup) fallbacksAt(w way) (names []string) {
 	for _, m := range s.modelsAt(w) {
 		if m.FallsBackTo != "" && w.host != ownHost {

@@ -9,28 +9,28 @@ import (
 	"time"
 )
 
-// neglectTime is how long a request may wait while a server that it may use could begin it.
+// neglectTime is how long a request may wait while a server that it may use could start it.
 const neglectTime = 2 * time.Second
 
-// neglect finds requests that wait beside such a server.
+// neglect detects requests that wait for longer than neglectTime although a server that they may use is free.
 type neglect struct {
 	empty, withRoom vacancies
-	// lastServed is when a request has last been at a prefill server or at its client's limit.
+	// lastServed is when each request was last at a prefill server, or possibly delayed by its client's limit.
 	lastServed map[*request]time.Duration
-	// waitsSince is when a job has begun to wait in its engine.
+	// waitsSince is when each job began to wait in its engine.
 	waitsSince map[*job]time.Duration
-	// isExcused says that the data plane could not avoid that wait.
+	// isExcused is true for a job whose wait in the engine the proxy could not have avoided.
 	isExcused map[*job]bool
-	// answerTimes has how long the engines have generated for each request that has ended.
+	// generationTimes contains the time from the first token to the end of each finished request.
 	answerTimes map[*request]time.Duration
-	// inEngine is the first request that has waited in an engine, or nil.
+	// inEngine is the first request that has waited too long in an engine while another server had a free slot, or nil.
 	inEngine *neglected
-	// inDataPlane has the moments at which a request has waited beside empty servers of any models. Only the access log tells
-	// later for which model it has waited.
+	// inDataPlane lists, for each request that has waited too long in a proxy Pod, the empty servers of all models at
+	// each step. Only the access log shows, later, which model the request was waiting for.
 	inDataPlane map[*request][]emptyServers
 }
 
-// vacancy is a server that has been free since some time.
+// vacancy is a free server, and the time since which it has been free.
 type vacancy struct {
 	server *engine
 	since  time.Duration
@@ -59,9 +59,10 @@ func newNeglect() neglect {
 	}
 }
 
-// watch is for each step.
+// watch looks for requests that wait in an engine or a proxy Pod while a server is free. It must be called in each
+// step.
 func (n *neglect) watch(deployments []*deployment, now time.Duration) {
-	// A data plane has good reasons to keep a slot free, but none to leave a whole server empty.
+	// A proxy Pod can have good reasons to keep a slot free, but not to leave a whole server empty.
 	empty := emptyServers{}
 	for _, d := range deployments {
 		if server, since := n.empty.longest(d, now); now-since > neglectTime {
@@ -72,7 +73,8 @@ func (n *neglect) watch(deployments []*deployment, now time.Duration) {
 	n.watchDataPlanes(deployments[0], empty, now)
 }
 
-// watchDataPlanes is for the deployment that has the clients.
+// watchDataPlanes records the requests that have waited too long in a proxy Pod while some server was empty. d must be
+// the deployment that has the clients.
 func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Duration) {
 	usage := d.usage()
 	for _, r := range d.requests {
@@ -88,7 +90,8 @@ func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Du
 	}
 }
 
-// watchEngines blames the data plane only if the other server has had room ever since the pick, because a request cannot leave an engine.
+// watchEngines records a request that has waited too long in an engine while another server had a free slot. It blames
+// the proxy only if that slot has been free ever since the pick, because a request cannot leave an engine.
 func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	server, since := n.withRoom.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
@@ -108,14 +111,15 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 	}
 }
 
-// waitsBehindUnknownWork reports whether an engine is full only with work of which the job's data plane cannot know. These are
-// the exceptions that docs/load-balancing.md states:
+// waitsBehindUnknownWork reports whether a job's engine is full only because of work that the job's proxy Pod cannot
+// know about. docs/load-balancing.md states these exceptions:
 //
-//   - Responses in the background, whose end the data plane does not see.
+//   - Background responses, whose end the proxy does not see.
 //   - The choices of one prompt, whose ranks the engine has chosen.
-//   - Later requests that have reached decode while the job's request was at prefill.
-//   - The single short prompts of the other data plane, for which a notice would cost more than it gains.
-//   - What the other data plane has sent at the moment of the pick, beyond as much as this data plane has sent.
+//   - Later requests that reached the decode server while the job's request was at the prefill server.
+//   - The other proxy Pod's single short prompts, for which notifying peers would cost more than it gains.
+//   - Requests that the other proxy Pod sent at the moment of the pick, to the extent that they exceed what this Pod
+//     sent.
 func (j *job) waitsBehindUnknownWork() bool {
 	var all, earlier int
 	var atOnce [planes]int
@@ -134,8 +138,9 @@ func (j *job) waitsBehindUnknownWork() bool {
 	return all >= j.engine.Slots && earlier+own+min(own, ofPeer) < j.engine.Slots
 }
 
-// fillsEvenShare is an exception that docs/queue.md states. A queue assumes that the other data plane's requests are spread evenly,
-// and a list takes all of the remaining slots at once. It reports whether a part of a list would have a slot under that assumption.
+// fillsEvenShare reports whether a part of a prompt list would have a slot if the other proxy Pod's requests were
+// spread evenly over the servers. A queue assumes that they are, and a list takes all of the remaining slots at once.
+// docs/queue.md states this exception.
 func (d *deployment) fillsEvenShare(j *job) bool {
 	if d.NoQueue || j.request.Prompts == 0 {
 		return false
@@ -155,11 +160,12 @@ func (d *deployment) fillsEvenShare(j *job) bool {
 	return j.engine.load(through(1-j.request.plane)) > evenShare && own+evenShare < j.engine.Slots
 }
 
-// isSpreadChoice reports whether the engine has chosen the rank of a job, which is one of several answers to one prompt.
+// isSpreadChoice reports whether a job is a choice for a single prompt whose rank the engine has chosen.
 func (j *job) isSpreadChoice() bool { return j.isSpread && j.request.Prompts == 0 }
 
-// expectsShortWait is an exception that docs/load-balancing.md states. An engine has the system prompt of a job. If its oldest
-// answer took the usual time, that answer would end before a server without the cache had computed the prompt.
+// expectsShortWait reports whether waiting for the engine that has cached a job's system prompt should be quicker than
+// using another server. That is so if the engine's oldest response, at the usual duration, would end before a server
+// without the cache had computed the prompt. docs/load-balancing.md states this exception.
 func (n *neglect) expectsShortWait(j *job, now time.Duration) bool {
 	ahead := j.engine.jobs[:slices.Index(j.engine.jobs, j)]
 	hasCache := slices.ContainsFunc(ahead, func(other *job) bool {
@@ -174,7 +180,8 @@ func (n *neglect) expectsShortWait(j *job, now time.Duration) bool {
 	return left < step*time.Duration(j.request.SystemBytes/bytesPerToken)/promptTokensPerStep
 }
 
-// isListOnTrial is an exception that docs/engines.md states. After a death or a server's error, a list may reach only one server.
+// isIsolatedList reports whether a request is a prompt list that has met a crash or a server error. The quarantine then
+// lets the list reach only one server. docs/engines.md states this exception.
 func (r *request) isListOnTrial() bool {
 	metServerError := r.metDefect && r.deployment.Defect.Status >= http.StatusInternalServerError
 	return r.Prompts > 0 && (r.wasCut || metServerError)
@@ -191,7 +198,7 @@ func (j *judge) noServerIsNeglected() {
 	}
 	for r := range j.requests {
 		tried := j.modelsTriedBy(r)
-		if tried == nil { // Its client has left before the log could name a model.
+		if tried == nil { // The client disconnected before the access log could name a model.
 			tried = slices.DeleteFunc(slices.Clone(j.models), func(m *model) bool { return m.IsStopped })
 		}
 		for _, empty := range j.neglect.inDataPlane[r] {
@@ -204,15 +211,15 @@ func (j *judge) noServerIsNeglected() {
 	}
 }
 
-// vacancies follows since when each server has been vacant in some sense.
+// vacancies tracks how long each server has been vacant, as isVacant defines it.
 type vacancies struct {
 	isVacant func(*engine) bool
-	// lastTaken is when a server was last not vacant, or could have got no request.
+	// lastTaken is the last time at which each server was not vacant, or could not be expected to receive requests.
 	lastTaken map[*engine]time.Duration
 }
 
-// longest returns the server that has been vacant for longest, and since when. That is now if there is none. With prefill and
-// decode, a request needs a server of each role.
+// longest returns the server that has been vacant for the longest time, and since when. If there is none, since is now.
+// With prefill and decode, a request needs a server of each role, so since is the later of the two roles' times.
 func (v vacancies) longest(d *deployment, now time.Duration) (server *engine, since time.Duration) {
 	server, since = v.longestOfRole(d, now, func(e *engine) *engine { return e })
 	if d.PrefillDecode {
@@ -237,8 +244,9 @@ func (v vacancies) longestOfRole(d *deployment, now time.Duration, role func(*en
 	return longest, since
 }
 
-// couldBeginAtOnce reports whether an engine has a free slot, and no prompt that takes it more than a step. All sequences
-// of a request hold their slots until its last has ended, since an answer need not show the end of the others.
+// couldBeginAtOnce reports whether an engine has a free slot, and no more pending prompt tokens than it processes in
+// one step. All sequences of a request occupy their slots until the last one has ended, because a response does not
+// have to show when the others end.
 func (e *engine) couldBeginAtOnce() bool {
 	sequences, unread := 0, 0
 	for _, j := range e.jobs {
@@ -256,15 +264,16 @@ func (e *engine) mayBeAvoided(now time.Duration) bool {
 	return !e.isHealthy(now) || e.Defect.Status != 0 && e.isNew() || e.lastCut > 0 && now < e.lastCut+recoveryTime
 }
 
-// holds reports whether a data plane holds back a request that may use any server. A suspect of the quarantine may not, nor may
-// a priority that has to leave a reserve.
+// keepsWaiting reports whether a request waits in its proxy Pod although it may use any server. It returns false for a
+// suspect (a request that may have crashed a server), which the quarantine restricts, and for a priority that must
+// leave the reserve free.
 func (d *deployment) holds(r *request) bool {
 	leavesReserve := d.ReservedPercent > 0 && !r.mayUseReserve()
 	return r.undelivered() > 0 && !heldAsSuspect.Applies(r.wasCut || r.isListOnTrial()) && !heldForReserve.Applies(leavesReserve)
 }
 
-// waitingJobs returns the jobs of clients of which a working engine has not begun any sequence. Without a queue, a list is not
-// split, so it has begun when one rank has begun it.
+// waitingJobs returns the clients' jobs for which an engine that is not frozen has not started any sequence. Without a
+// queue, a prompt list is not split, so it counts as started once any rank has started it.
 func (d *deployment) waitingJobs(now time.Duration) (waiting []*job) {
 	for _, e := range d.engines {
 		for _, server := range e.ranks() {

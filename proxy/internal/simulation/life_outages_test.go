@@ -7,9 +7,11 @@ import (
 	"time"
 )
 
-// This file has the troubles that take a whole model down, and judges what its fallback and its canary make of them.
+// This file contains the failures that take a whole model down, and checks how the model's fallback and canary handle
+// them.
 
-// outages are apart from the other troubles, because without another model no promise says anything of them.
+// outages are the failures of a whole model. They are listed separately from troubles, because the invariants apply to
+// them only if there is another model.
 var outages = []trouble{
 	outageOf("a frozen model", freezes, "Freeze each engine of %s: kubectl exec POD -- pkill -STOP VLLM::EngineCor"),
 	outageOf("a model without servers", vanishes, "kubectl scale ms/%s --replicas=0"),
@@ -17,9 +19,11 @@ var outages = []trouble{
 }
 
 const (
-	// noticeTime is how long the data planes may take to find that a model is down. Clients have to give up at each frozen server.
+	// noticeTime is how long the proxy Pods may take to detect that a model is down. Detection requires clients to time
+	// out at each frozen server.
 	noticeTime = 35 * time.Second
-	// maxProbes is how many requests each data plane may lose afterwards, to see whether the model is back.
+	// maxProbes is how many requests each proxy Pod may lose after it has detected an outage, to find out whether the
+	// model has recovered.
 	maxProbes = 1
 )
 
@@ -31,7 +35,7 @@ func outageOf(name string, kind outageKind, step string) trouble {
 		for _, c := range s.Clients {
 			c.IdleTimeout = 10 * time.Second
 		}
-		// These calls are too many for a canary, and no retry hides a refusal.
+		// These calls exceed a canary's capacity, and they are not retried, so a retry cannot hide a rejection.
 		meeting := &client{Name: "meeting", AtOnce: 14, Forms: chats()}
 		s.addBystander(meeting)
 		meeting.From, meeting.Retries = s.noticed, 0
@@ -39,7 +43,8 @@ func outageOf(name string, kind outageKind, step string) trouble {
 	}}
 }
 
-// outagesOf returns a life for each outage, with the features of one of a seed's lives, and with a canary, a fallback or both.
+// outagesOf returns a test case for each kind of outage. Each has the features of one of the given cases, with a
+// canary, a fallback model or both.
 func outagesOf(lives []life) (all []life) {
 	for _, o := range outages {
 		random := lives[0].random(o.name)
@@ -52,13 +57,14 @@ func outagesOf(lives []life) (all []life) {
 	return all
 }
 
-// hasNoStandIn reports whether a call's model is down, and its only fallback is a provider that lacks the call's API.
+// lacksUsableFallback reports whether a call's model has an outage, and its only fallback is a provider that does not
+// support the call's API.
 func (c *call) hasNoStandIn() bool {
 	return c.deployment.Outage.Kind != "" && c.way().host == ownHost && (c.api() == messagesAPI || c.api() == ollamaAPI)
 }
 
-// metUnnoticedOutage reports whether a request was open during an outage that the data planes did not have to know about yet.
-// They know at once that a model has no servers.
+// metUnnoticedOutage reports whether a request was open during an outage, before the proxy Pods were required to have
+// detected it. They learn immediately that a model has no servers.
 func (r *record) metUnnoticedOutage(try *request) bool {
 	hasVanished := slices.ContainsFunc(r.models, func(m *model) bool { return m.Outage.Kind == vanishes })
 	noticed := r.noticed
@@ -68,7 +74,8 @@ func (r *record) metUnnoticedOutage(try *request) bool {
 	return try.sent < noticed && try.closed >= r.troubleBegins
 }
 
-// lostRequests returns the requests of bystanders that have got no answer although the outage was known.
+// lostRequests returns the requests of the given ordinary clients that failed although the proxy Pods should have known
+// about the outage, and that no exception excuses.
 func (r *record) lostRequests(bystanders []*client) (lost []*request) {
 	for try := range r.requests {
 		isBystander := slices.ContainsFunc(bystanders, func(c *client) bool { return c.Name == try.Name && c.BudgetTokens == 0 })
@@ -85,7 +92,8 @@ func (r *record) lostRequests(bystanders []*client) (lost []*request) {
 	return lost
 }
 
-// standInsAnswer leaves out the requests for which the remaining models were too busy. furtherModelsLoseNothing judges those.
+// remainingModelsRespond checks that the other models serve the requests after an outage is detected. It skips the
+// requests for which those models were too busy, which furtherModelsLoseNothing covers.
 func (j *judge) standInsAnswer() {
 	if j.noticed == 0 || len(j.models) == 1 {
 		return
@@ -106,8 +114,9 @@ func (r *request) waitsAtWorkingEngine() bool {
 	return r.jobs != nil && r.lastEngine().Outage.Kind == ""
 }
 
-// furtherModelsLoseNothing has one exception, which docs/shares.md states: a canary needs the replicas for its share. So it
-// compares the lives in which the model that would have answered is down. noFeatureLosesCalls judges the other lives.
+// furtherModelsLoseNothing checks that adding a canary or a fallback model does not lose more requests. docs/shares.md
+// states one exception: a canary needs enough replicas for its traffic weight. The check therefore compares only the
+// runs in which the model that would have responded is down. noFeatureLosesCalls covers the other runs.
 func (j *judge) furtherModelsLoseNothing() {
 	if len(j.models) == 1 || canaryNeedsReplicas.Applies(j.Outage.Kind == "") || len(j.lostRequests(j.bystanders)) <= unluckyCalls {
 		return
@@ -117,7 +126,8 @@ func (j *judge) furtherModelsLoseNothing() {
 			continue
 		}
 		twin := j.life.without(name).run(j.t)
-		// Only first tries are compared. A client repeats a refusal sooner or more often in one life than in the other.
+		// Compare only first attempts, because a client may retry a rejection sooner or more often in one run than in
+		// the other.
 		isRetry := func(r *request) bool { return r.sent > r.began }
 		lost, lostInTwin := slices.DeleteFunc(j.lostRequests(twin.bystanders), isRetry), slices.DeleteFunc(twin.lostRequests(twin.bystanders), isRetry)
 		if len(lost) > len(lostInTwin)+unluckyCalls {

@@ -7,11 +7,11 @@ import (
 	"slices"
 )
 
-// outsider is the client that has a key, and is not among the allowedClients.
+// outsider is the name of the client that has a valid API key, but is not in allowedClients.
 const outsider = "outsider"
 
-// makePrivate allows the clients that a life has so far, so it is the last feature. The retired model stays open to all, so that
-// its fallback leads the outsider to a private model.
+// makePrivate restricts the first model, and possibly others, to the clients that exist so far, so it must be the last
+// feature. The retired model stays open to all clients, so that its fallback leads the outsider to a private model.
 func makePrivate(s *setup, random *rand.Rand) {
 	for _, c := range s.Clients {
 		if !slices.Contains(s.AllowedClients, c.Name) {

@@ -11,7 +11,8 @@ import (
 	"time"
 )
 
-// lifePromises judge each life. Those that compare it with a twin run the twin only if the life leaves room for a violation.
+// lifePromises lists the invariants that TestLives checks after each run. A check that compares the run with a twin (a
+// control run without a feature or without the trouble) runs the twin only if a violation is possible.
 var lifePromises = []struct {
 	name   string
 	checks []func(*judge)
@@ -45,35 +46,38 @@ var lifePromises = []struct {
 }
 
 const (
-	// maxDeaths is how many servers a request may crash, for each data plane and model.
+	// maxCrashes is how many servers a request may crash, per proxy Pod and model.
 	maxDeaths = 3
-	// unluckyCalls is by how many failed calls two runs can differ, because a trouble hits other calls in each.
+	// unluckyCalls is how much the number of failed calls may differ between two runs, because the same failure hits
+	// different calls in each run.
 	unluckyCalls = 3
-	// turnTime is how much longer a load may make a bystander wait for its first token, in the median. It covers an answer that
-	// has to end, or the prompts that an engine has already got.
+	// maxExtraWait is how much an overload may increase an ordinary client's median time to first token. It covers a
+	// response that has to finish first, or the prompts that an engine has already received.
 	turnTime = 5 * time.Second
-	// A median wait differs from that of a twin if it is longer by both waitFactor and waitMargin.
+	// A median wait counts as longer than in the control run only if it exceeds both the factor waitFactor and the
+	// difference waitMargin.
 	waitFactor, waitMargin = 1.5, 2 * time.Second
 	// leastCalls is how many calls a client needs for a median that one unlucky call does not decide.
 	leastCalls = 4
 )
 
-// violation is a broken promise. Violations of one kind are taken to have one cause.
+// violation describes a broken invariant. Violations of the same kind are assumed to have the same cause.
 type violation struct {
 	kind, detail, story string
 }
 
-// judge checks one run of a life.
+// checker checks the invariants against the record of one finished run. Each check is a method that is listed in
+// lifePromises, and that calls violate to report a problem.
 type judge struct {
 	*record
 	t    *testing.T
 	life life
-	// promise is the one that is being checked.
+	// promise is the name of the invariant that is being checked.
 	promise    string
 	violations map[string]violation
 }
 
-// violations runs a life, and returns its first violation of each kind.
+// violations runs the test case, checks all invariants, and returns the first violation of each kind.
 func (l life) violations(t *testing.T) map[string]violation {
 	j := &judge{record: l.runAndThen(t, (*record).endTrouble), t: t, life: l, violations: map[string]violation{}}
 	for _, p := range lifePromises {
@@ -85,7 +89,8 @@ func (l life) violations(t *testing.T) map[string]violation {
 	return j.violations
 }
 
-// violate notes a violation that has the story of a request, which can be nil.
+// violate records a violation, unless one of the same kind is already recorded. If r is not nil, the report includes
+// the history of r's call.
 func (j *judge) violate(v violation, r *request) {
 	v.kind = fmt.Sprintf("%q is broken: %s", j.promise, v.kind)
 	if _, isKnown := j.violations[v.kind]; isKnown {
@@ -97,7 +102,7 @@ func (j *judge) violate(v violation, r *request) {
 	j.violations[v.kind] = v
 }
 
-// storyOf returns the events and the lines in the access log for all tries of a call.
+// storyOf returns the events and the access log lines of all attempts of a call.
 func (r *record) storyOf(c *call) (story string) {
 	for try := range r.allRequests {
 		if try.call != c {
@@ -111,7 +116,7 @@ func (r *record) storyOf(c *call) (story string) {
 	return story
 }
 
-// events returns the lines of the story that are about a request.
+// events returns the lines of the deployment's event log that mention the request.
 func (r *request) events() (lines string) {
 	name := r.String()
 	for _, line := range r.deployment.story.events {
@@ -122,7 +127,8 @@ func (r *request) events() (lines string) {
 	return lines
 }
 
-// requests yields the requests of all clients except those of the neighbors, in their order.
+// requests yields the requests in the order in which they were sent. It skips the requests to neighbor models, which
+// exist only to load the audit log.
 func (r *record) requests(yield func(*request) bool) {
 	r.allRequests(func(try *request) bool { return try.deployment.IsNeighbor || yield(try) })
 }
@@ -146,14 +152,15 @@ func (j *judge) fewServersDie() {
 	}
 }
 
-// wasRefusedOnPurpose is true for status 429, which is the purpose of queues and limits. If the queue of a fallback refuses a
-// request, the client gets the first error instead, and only the log tells.
+// wasRefusedOnPurpose reports whether a queue or a limit rejected a request, which is their purpose. The status is
+// usually 429. If a fallback's queue rejects the request, the client receives the first error instead, and only the
+// access log shows the rejection.
 func (r *record) wasRefusedOnPurpose(try *request) bool {
 	lines := r.world.log.lines[try.number]
 	return len(lines) > 0 && (lines[0].Status == http.StatusTooManyRequests || strings.Contains(lines[0].Fallback, "the model is busy"))
 }
 
-// failedCalls returns those of the bystanders that have ended without an answer.
+// failedCalls returns the calls of the given clients that have failed without an excuse. It excludes calls that hang.
 func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 	for _, bystander := range bystanders {
 		for _, c := range r.callsOf(bystander.Name) {
@@ -165,7 +172,7 @@ func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 	return failed
 }
 
-// excusesFailure is for the last try of a call that has failed.
+// excusesFailure reports whether an exception covers a failed call, given the call's last attempt.
 func (r *record) excusesFailure(last *request) bool {
 	return failedOnPurpose.Applies(r.wasRefusedOnPurpose(last)) || failedWithoutStandIn.Applies(last.hasNoStandIn()) ||
 		failedAfterEffects.Applies(last.failedWithSideEffects()) || failedUnnoticed.Applies(r.metUnnoticedOutage(last)) ||
@@ -200,10 +207,12 @@ func (j *judge) answersHaveNoFlaws() {
 	}
 }
 
-// wait returns how long a call has waited for its first token. A call that never got a token has waited until it ended.
+// wait returns the call's time to first token. If the call's last attempt never got a token, it returns the call's
+// duration.
 func (c *call) wait() time.Duration { return cmp.Or(c.last.firstToken, c.ended) - c.began }
 
-// waits returns the wait of each call of a client from some time on.
+// waits returns the time to first token of each call that a client began at or after since. It skips the calls that the
+// audit log delayed.
 func (r *record) waits(since time.Duration, of *client) (waits []time.Duration) {
 	for _, c := range r.callsOf(of.Name) {
 		if c.began >= since && !delayedByAuditLog.Applies(r.wasDelayedByAuditLog(c)) {
@@ -217,7 +226,8 @@ func (r *record) medianWait(since time.Duration, of *client) time.Duration {
 	return lowerMedian(r.waits(since, of))
 }
 
-// lowerMedian returns the lower of two middle values, and 0 if there are no waits.
+// lowerMedian returns the median, or the lower of the two middle values if their number is even. It returns 0 if there
+// are no waits.
 func lowerMedian(waits []time.Duration) time.Duration {
 	if len(waits) == 0 {
 		return 0
@@ -225,7 +235,8 @@ func lowerMedian(waits []time.Duration) time.Duration {
 	return slices.Sorted(slices.Values(waits))[(len(waits)-1)/2]
 }
 
-// loadedSince returns when the last client of the trouble begins, or when an outage is noticed.
+// loadedSince returns the latest of these times: when the failure or overload begins, when the last client that causes
+// it starts, and when an outage must have been detected.
 func (s *setup) loadedSince() time.Duration {
 	since := max(s.troubleBegins, s.noticed)
 	for _, c := range s.troubleClients {
@@ -234,7 +245,8 @@ func (s *setup) loadedSince() time.Duration {
 	return since
 }
 
-// bystandersGetTheirTurn needs a queue, since an engine serves its requests in their order of arrival.
+// bystandersDoNotStarve checks that an overload does not increase the ordinary clients' median wait by more than
+// maxExtraWait. It applies only with a queue, because an engine serves requests in their order of arrival.
 func (j *judge) bystandersGetTheirTurn() {
 	if !j.life.trouble.isLoad || noTurnWithoutQueue.Applies(!j.life.has(queueFeature)) {
 		return
@@ -253,7 +265,8 @@ func (j *judge) bystandersGetTheirTurn() {
 	}
 }
 
-// medianWaitBehindLoad allows one more turnTime for each call that has mostly waited for other bystanders.
+// medianWaitBehindLoad returns a client's median time to first token during an overload. It subtracts maxExtraWait from
+// each long wait that was mostly spent behind other ordinary clients.
 func (j *judge) medianWaitBehindLoad(of *client) time.Duration {
 	var waits []time.Duration
 	for _, c := range j.callsOf(of.Name) {
@@ -269,9 +282,10 @@ func (j *judge) medianWaitBehindLoad(of *client) time.Duration {
 	return lowerMedian(waits)
 }
 
-// hasWaitedForBystanders reports whether a request's queue gave more slots to bystanders than to the load while the request waited.
-// As docs/queue.md states, each proxy Pod is fair only within its own share of the slots. That share can be as small as three slots
-// of a canary, and one round through all clients then takes several responses, although the load gets only one turn in it.
+// hasWaitedForBystanders reports whether a request's queue gave more slots to ordinary clients than to the overload
+// while the request waited. As docs/queue.md states, each proxy Pod is fair only within its own share of the slots.
+// That share can be as small as three slots of a canary. One round through all clients then takes several responses,
+// although the overload is served only once per round.
 func (j *judge) hasWaitedForBystanders(r *request) bool {
 	var ofBystanders, ofLoad int
 	for other := range j.requests {
@@ -301,8 +315,8 @@ func (j *judge) idleClientChangesNothing() {
 		}
 		usual := twin().medianWait(j.loadedSince(), c)
 		isLonger := wait > usual+waitMargin && wait.Seconds() > waitFactor*usual.Seconds()
-		// With the race detector, the twin also differs in the order of its events. In a flood, that order alone moves the median
-		// of a few calls by more than the margin, within the range of their waits.
+		// With the race detector, the control run also differs in the order of its events. In a flood, that order alone
+		// moves the median of a few calls by more than the margin, but within the range of their waits.
 		isChance := hasRaceDetector && slices.ContainsFunc(twin().waits(j.loadedSince(), c), func(w time.Duration) bool { return w >= wait })
 		if isLonger && !orderDiffersInRace.Applies(isChance) {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the idle client", c.Name, wait, usual)

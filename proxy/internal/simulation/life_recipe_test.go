@@ -17,9 +17,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
 )
 
-// This file describes a life as manifests and commands.
+// This file describes a test case as manifests and commands, so that a contributor can reproduce a failure on a
+// cluster.
 
-// place is a part of the manifests to which features add fields.
+// manifestSection is a part of the generated manifests to which features add fields.
 type place struct{ name, indentation string }
 
 var (
@@ -28,10 +29,12 @@ var (
 	tokenPolicy   = place{"TokenPolicy", "  "}
 )
 
-// recipe has what the features and the trouble of a life need on a cluster.
+// recipe collects the manifest fields and the manual steps that reproduce a test case's features and failure on a
+// cluster.
 type recipe struct {
 	fields map[place]string
-	// preparations come before the first request, and steps after it.
+	// preparations are the instructions to follow before the first request, and steps are the instructions to follow
+	// after it.
 	preparations, steps []string
 }
 
@@ -115,7 +118,7 @@ func (s *setup) manifestsOf(m *model) []string {
 		fmt.Sprintf("spec:\n  targetRefs: [%s]\n  allowedClients: [%s]\n", targets, strings.Join(m.AllowedClients, ", "))))
 }
 
-// gatewayFields returns the fields of gatewayRef in which the models of a life can differ.
+// gatewayFields returns the YAML for the fields of gatewayRef that can differ between the models of a scenario.
 func (m *model) gatewayFields() string {
 	var r recipe
 	if m.SharesHost || m.Alias != "" {
@@ -213,10 +216,11 @@ func routeManifest(metadata string, w way, backends string) string {
 `, w.host, w.name, backends))
 }
 
-// filler matches the words that give a prompt its length.
+// filler matches the repeated words that pad a prompt to its length.
 var filler = regexp.MustCompile(`(why )+`)
 
-// commandsOf returns when a client sends, and a command for each form of its requests.
+// commandsOf returns a comment that describes when a client sends requests, and a curl command for each form of its
+// requests.
 func (s *setup) commandsOf(c *client) []string {
 	var pace string
 	switch {

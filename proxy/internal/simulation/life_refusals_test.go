@@ -9,13 +9,15 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
-// This file judges that no alias or fallback gets a request around a refusal.
+// This file checks that no alias or fallback lets a request bypass a rejection.
 
-// finalRefusals are parts of the reasons that the access log gives for a limit, a budget and an engine's refusal.
+// finalRefusals are substrings of the reasons that the access log gives when a limit, a budget or an engine rejects a
+// request.
 var finalRefusals = []string{"the limit of ", " is spent", "status 400"}
 
-// mayLeaveQuarantine is the one exception, which docs/own-routes.md states. In a user's own route, a provider has always answered
-// the requests that crash the user's engines, and an unchanged manifest must keep that.
+// mayLeaveQuarantine reports whether a quarantined request may go to a provider, which is allowed only on a
+// user-defined route. On those routes, a provider has always served the requests that crash the user's engines, and an
+// unchanged manifest must keep that behavior. docs/own-routes.md states this exception.
 func (r *request) mayLeaveQuarantine() bool {
 	return providerTakesCrashers.Applies(r.way().host == ownHost)
 }
@@ -23,7 +25,8 @@ func (r *request) mayLeaveQuarantine() bool {
 func (j *judge) refusalsCauseNoFallback() {
 	for r := range j.requests {
 		for _, line := range j.world.log.lines[r.number] {
-			// A later reason is the refusal of a fallback, which the request has reached for another reason.
+			// Only the first reason matters. A later reason is a rejection by a fallback, which the request reached for
+			// another reason.
 			firstReason, _, _ := strings.Cut(line.Fallback, "; ")
 			says := func(refusal string) bool { return strings.Contains(firstReason, refusal) }
 			if slices.ContainsFunc(finalRefusals, says) || says(requestquarantine.ErrRefused.Error()) && !r.mayLeaveQuarantine() {
@@ -33,7 +36,8 @@ func (j *judge) refusalsCauseNoFallback() {
 	}
 }
 
-// quarantinedRequestsReachNoEngine judges each data plane alone, since each has its own quarantine.
+// quarantinedRequestsReachNoEngine checks that a crashing request no longer reaches an engine once it has been rejected
+// with status 422. It checks each proxy Pod separately, because each has its own quarantine.
 func (j *judge) quarantinedRequestsReachNoEngine() {
 	var refused [planes]*request
 	for r := range j.requests {

@@ -8,14 +8,16 @@ import (
 	"testing"
 )
 
-// TestASeedGivesOneRun compares when each request is sent, which engines it reaches, how it ends, and the bill.
+// TestASeedGivesOneRun checks that runs are deterministic. It runs each test case twice, and compares when each request
+// is sent, which engines it reaches, how it ends, and the bill.
 func TestASeedGivesOneRun(t *testing.T) {
 	for seed := range seedsFor(1, 1, 0) {
 		for _, l := range livesToRun(t, seed) {
-			// With these features, one event wakes many goroutines of a data plane, and only Go decides their order.
+			// With these features, one event wakes many goroutines in a proxy, and only the Go scheduler decides their
+			// order.
 			l = l.without("lists").without("scale-to-zero")
 			first, second := l.run(t), l.run(t)
-			// Only the order of the lines within one step can differ.
+			// Sort the events, because the order of the lines within one step may differ.
 			events, again := first.sortedEvents(), second.sortedEvents()
 			for i := range min(len(events), len(again)) {
 				if events[i] != again[i] {

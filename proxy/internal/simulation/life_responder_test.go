@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// This file judges which model has answered, and what the client and the operator are told of that.
+// This file checks which model served each request, and which model the response and the access log name.
 
-// lastEngine returns the engine that has given the answer, if the request has one.
+// lastEngine returns the engine that produced the request's response. The request must have at least one job.
 func (r *request) lastEngine() *engine { return r.lastJob().engine }
 
-// lastJob passes over the calls to decode that an earlier attempt has left behind: those that were aborted, and those that
-// free a hand-over with one token.
+// lastJob returns the job that produced the request's response. It skips the decode calls left over from an earlier
+// attempt: calls that were aborted, and one-token calls that only free a prefill server's blocks.
 func (r *request) lastJob() *job {
 	for _, j := range slices.Backward(r.jobs) {
 		if j.sequences[0].answerTokens == r.tokens && (j.isFinished() || r.result.outcome != answered) {
@@ -22,7 +22,7 @@ func (r *request) lastJob() *job {
 	return r.jobs[len(r.jobs)-1]
 }
 
-// answerer returns the name and the backend of the lastEngine.
+// responder returns the model name and the backend name of the engine that produced the request's response.
 func (r *request) answerer() (name, backend string) {
 	e := r.lastEngine()
 	if e.isProvider {
@@ -43,7 +43,7 @@ func (j *judge) answersNameTheirModel() {
 				j.violate(violation{kind: kind, detail: detail}, r)
 			}
 		}
-		// Routes without a weight or a fallback name no model.
+		// A route without a traffic weight or a fallback does not report the responding model.
 		named := ""
 		isShared := len(j.modelsAt(r.way())) > 1
 		if isShared || j.fallbacksAt(r.way()) != nil {
@@ -51,7 +51,7 @@ func (j *judge) answersNameTheirModel() {
 		}
 		for _, line := range j.world.log.lines[r.number] {
 			expect(line.Cluster == backend && line.RespondingModel == named, "the access log does not name the model")
-			// Keep-alives send the headers before it is known who answers, and HTTP/1.0 has no trailers.
+			// Keep-alives send the headers before the responding model is known, and HTTP/1.0 has no trailers.
 			isLate := namedAfterKeepAlives.Applies(named != "" && r.told.header == "" && line.KeepAlives > 0)
 			mayBeSilent := namedWithoutTrailers.Applies(isLate && r.UsesHTTP10)
 			expect(r.told.header == named || isLate, "the header does not name the model")
@@ -60,16 +60,17 @@ func (j *judge) answersNameTheirModel() {
 	}
 }
 
-// bodiesNameTheirModel expects the name that was asked for, unless that is the name of a model whose fallback has answered.
+// bodiesNameTheirModel checks the model name in each response body. It must be the requested name, unless the client
+// asked for a model by its own name and that model's fallback responded.
 func (j *judge) bodiesNameTheirModel() {
 	for r := range j.requests {
 		want, fallbacks := r.way().name, j.fallbacksAt(r.way())
-		// A stream that a defect ends has named its model in its opening, without any job.
+		// A stream that fails at a bad version has no job, but its opening events have already named the model.
 		isFromOtherModel := r.jobs != nil && r.lastEngine().model.name() != want || r.jobs == nil && r.metDefect && want != modelName
 		if want != j.Alias && fallbacks != nil && isFromOtherModel {
 			want = fallbacks[0]
 		}
-		if want == providerName { // Its route has no alias, so the provider names its own model.
+		if want == providerName { // The provider's route has no alias, so the provider reports its own model name.
 			want = modelName
 		}
 		if slices.ContainsFunc(r.told.body, func(name string) bool { return name != want }) {
@@ -93,7 +94,8 @@ func (j *judge) fallbacksTakeOneStep() {
 	}
 }
 
-// sharersAreServing reports whether each model of a shared alias has a replica that no data plane has a reason to avoid.
+// aliasMembersAreServing reports whether each model behind a shared alias has a replica that no proxy Pod has a reason
+// to avoid.
 func (w *world) sharersAreServing() bool {
 	return !slices.ContainsFunc(w.deployments, func(d *deployment) bool { return d.SharesAlias && !d.hasSoundReplica(w.now) })
 }
@@ -118,12 +120,13 @@ func (j *judge) conversationsStayWithTheirModel() {
 	}
 }
 
-// hasMetNoFailure reports whether the first choice among models that were all serving has answered a request.
+// hasMetNoFailure reports whether a request was served by the first model that the proxy chose, and was sent while all
+// models behind the alias were serving.
 func (j *judge) hasMetNoFailure(r *request) bool {
 	return !r.wasCut && j.sharersWereServing[r.sent] && r.lastEngine().SharesAlias && len(j.modelsTriedBy(r)) == 1
 }
 
-// noteRoutedEngines is for each step.
+// noteRoutedEngines updates lastRouted for the engines that currently receive traffic. It must be called in each step.
 func (r *record) noteRoutedEngines(w *world) {
 	for _, d := range w.deployments {
 		for _, e := range d.routed() {
@@ -137,7 +140,7 @@ func (j *judge) storedResponsesAreFound() {
 		if !r.wasNotFound {
 			continue
 		}
-		// A response ends with its engine.
+		// A stored response is lost when its engine is removed.
 		e := r.lastEngine()
 		if !storingServerIsGone.Applies(!e.isProvider && j.lastRouted[e.ip] <= r.closed) {
 			j.violate(violation{kind: "a stored response is not found", detail: fmt.Sprintf("%v is stored at %s", r, e.name)}, r)

@@ -10,7 +10,8 @@ import (
 
 // This file covers the Responses API, where the request's body decides whether a second server may get it.
 
-// sideEffects has a value for each member that gives a Responses request side effects. The background feature covers background.
+// sideEffects contains an example value for each field that gives a Responses request side effects. The field
+// background is omitted, because the feature "background" covers it.
 var sideEffects = map[string]any{
 	"conversation": "conv_1", "previous_response_id": "resp_earlier", "tools": []object{{"type": "function"}, {"type": "mcp"}},
 }
@@ -19,7 +20,8 @@ func addSideEffects(s *setup, random *rand.Rand) {
 	s.alsoSend(form{API: responsesAPI, SideEffect: pick(random, "conversation", "previous_response_id", "tools")})
 }
 
-// useCodingAgents makes the clients with tools use only the Responses API, so that a rollout can depend on it for all evidence.
+// useCodingAgents makes the clients with tools use only the Responses API, so that all the evidence against a bad
+// version may have to come from that API.
 func useCodingAgents(s *setup, random *rand.Rand) {
 	for _, c := range s.Clients {
 		if c.UsesTools {
@@ -42,9 +44,9 @@ func (c *call) addResponsesFields(fields object) {
 	}
 }
 
-// noteSideEffects records that an engine starts a request with side effects. It reads the body that the engine received, so that
-// it also notices a copy that the data plane has made. The calls that compute a prompt or free its blocks do not count: they
-// generate one token, and store nothing.
+// noteSideEffects records that an engine starts a request with side effects. It reads the body that the engine
+// received, so that it also notices a copy that the proxy has made. Calls that only prefill a prompt or free its blocks
+// do not count, because they generate one token and store nothing.
 func (w *world) noteSideEffects(e *engine, r *request, body map[string]gjson.Result) {
 	hasSideEffects := body["background"].Bool() || body["conversation"].Exists() || body["previous_response_id"].Exists() ||
 		body["tools"].Get(`#(type=="mcp")`).Exists()
@@ -63,15 +65,16 @@ func (j *judge) sideEffectsHappenOnce() {
 	}
 }
 
-// wasResentWithoutRank reports whether one Pod rejected a request twice. An engine may reject only the rank that the data plane added,
-// so the data plane sends the request to that Pod once more without a rank.
+// wasResentWithoutRank reports whether one Pod rejected a request twice. An engine may be rejecting only the rank that
+// the proxy added, so the proxy sends the request to that Pod once more without a rank.
 func (r *request) wasResentWithoutRank() bool {
 	first := r.actedOnBy[0]
 	wasRejected := r.metDefect && first.defect.Status < http.StatusInternalServerError
 	return wasRejected && first.Ranks > 1 && len(r.actedOnBy) == 2 && r.actedOnBy[1] == first
 }
 
-// failedWithSideEffects reports whether an engine returned an error for a request that no other server may then get.
+// failedWithSideEffects reports whether an engine returned an error for a request with side effects, which must not be
+// retried on another server.
 func (r *request) failedWithSideEffects() bool {
 	return (r.SideEffect != "" || r.InBackground) && r.metEngineError
 }

@@ -15,9 +15,9 @@ const (
 	// preStop is how long a deleted proxy Pod keeps its connections. It is shorter than the default, so that the old Pods have
 	// exited while the clients still send.
 	preStop = 5 * time.Second
-	// conversationClient has long conversations, each of which pauses between its turns.
+	// conversationClient is the name of the client with long conversations, each of which pauses between its turns.
 	conversationClient = "writer"
-	// peerNoticeDelay is how long a proxy Pod allows for the news of another Pod's request to arrive.
+	// peerNoticeDelay is how long a proxy Pod assumes that it takes to learn about a request that another Pod has sent.
 	peerNoticeDelay = 250 * time.Millisecond
 )
 
@@ -27,24 +27,24 @@ func restartGateway(s *setup, _ *rand.Rand) {
 	s.at(s.gatewayRestart, "kubectl rollout restart deployment/llm-gangway")
 }
 
-// proxyPod is the state of one dataPlane during a restart.
+// proxyPod contains the identity and the shutdown state of one proxy Pod, which a rolling restart needs.
 type proxyPod struct {
-	// pod is a unique number. A Pod and its replacement have the same value of pod % planes.
+	// pod is the Pod's unique number. A Pod and its replacement have the same value of pod % planes.
 	pod int
 	// stop drains the Pod, and then disconnects it from the control plane.
 	stop       func()
 	hasStopped *atomic.Bool
 }
 
-// restart is the state of the rolling restart in a world.
+// restart is the state of the Gateway's rolling restart.
 type restart struct {
-	// starting is the new Pod that gets no requests yet, or nil. isReady reports whether that Pod is Ready.
+	// starting is the new Pod that does not receive requests yet, or nil. isReady is true once that Pod is Ready.
 	starting *dataPlane
 	isReady  atomic.Bool
 	replaced []dataPlane
 }
 
-// runningPods returns the Pods that get configuration, including those that start or drain.
+// runningPods returns the proxy Pods that receive configuration, including Pods that are starting or draining.
 func (w *world) runningPods() []dataPlane {
 	pods := slices.Concat(w.dataPlanes[:], w.restart.replaced)
 	if w.restart.starting != nil {
@@ -74,7 +74,7 @@ func (w *world) continueRestart(t *testing.T) {
 	w.order.settle()
 }
 
-// serverStep is a server at one step.
+// serverStep is a map key that identifies a server at one step of the simulation.
 type serverStep struct {
 	server *engine
 	time   time.Duration
@@ -95,15 +95,17 @@ func (r *record) noteBusyServers(w *world) {
 	}
 }
 
-// spreadsList reports whether the engine has spread an open list over its ranks. A proxy Pod cannot see which ranks are done with it.
+// spreadsList reports whether the engine has spread an unfinished prompt list over its ranks. A proxy Pod cannot see
+// which ranks have finished their part.
 func (e *engine) spreadsList() bool {
 	return slices.ContainsFunc(e.ranks(), func(rank *engine) bool {
 		return slices.ContainsFunc(rank.jobs, func(j *job) bool { return j.isSpread && j.request != nil && j.request.Prompts > 0 })
 	})
 }
 
-// mayLackShare is an exception that docs/queue.md states. A Pod's queue has only its share of a server's slots, and a request waits
-// for one of them only briefly. While the old Pods still claim slots, one earlier request can use up a new Pod's share.
+// mayLackShare reports whether a request may have left its conversation's server because its proxy Pod had no slot
+// there. A Pod's queue has only its share of a server's slots, and a request waits for one of them only briefly. While
+// the old Pods still have slots, one earlier request can use up a new Pod's share. docs/queue.md states this exception.
 func (j *judge) mayLackShare(r *request, server *engine) bool {
 	if j.NoQueue {
 		return false
@@ -117,8 +119,9 @@ func (j *judge) mayLackShare(r *request, server *engine) bool {
 	return r.promptArrived > r.sent
 }
 
-// mayExpectBurst is an exception that docs/load-balancing.md states. A proxy Pod cannot yet know what its peers have just sent, so
-// it assumes that each has sent a server as much as it has itself. Otherwise, a burst would overfill that server.
+// mayExpectBurst reports whether a request's proxy Pod had to assume that the server was full. A Pod cannot yet know
+// what its peers have just sent, so it assumes that each peer has sent the server as much as it has itself. Otherwise,
+// a burst would overfill that server. docs/load-balancing.md states this exception.
 func (j *judge) mayExpectBurst(r *request, server *engine) bool {
 	if r.paired > 0 { // A prefill server has no slots to overfill.
 		return false
@@ -142,8 +145,9 @@ func (j *judge) mayLeave(r *request, server *engine) bool {
 		leavesExpectedBurst.Applies(j.mayExpectBurst(r, server))
 }
 
-// conversationsKeepTheirServer lets a conversation leave a server that is busy, as docs/load-balancing.md states. A proxy Pod
-// learns that a prefill has finished only when it receives the first token, so the server must also have been free a moment earlier.
+// conversationsKeepTheirServer checks that conversations stay on their server while the Gateway restarts. A
+// conversation may leave a busy server, as docs/load-balancing.md states. A proxy Pod learns that a prefill has
+// finished only when it receives the first token, so the server must also have been free a moment earlier.
 func (j *judge) conversationsKeepTheirServer() {
 	if j.gatewayRestart == 0 {
 		return
@@ -155,7 +159,7 @@ func (j *judge) conversationsKeepTheirServer() {
 		}
 		earlier := latest[r.topic]
 		latest[r.topic] = r
-		if earlier == nil || earlier.promptAt.model != r.promptAt.model { // Another check covers the choice of a model.
+		if earlier == nil || earlier.promptAt.model != r.promptAt.model { // Another check covers the choice of the model.
 			continue
 		}
 		if earlier.pod < planes && r.pod >= planes {

@@ -16,11 +16,11 @@ import (
 func isolateCaches(s *setup, random *rand.Rand) {
 	s.CacheIsolation = pick(random, tokenpolicy.IsolateClients, tokenpolicy.IsolateUsers)
 	s.set(tokenPolicy, "cacheIsolation: %s", s.CacheIsolation)
-	// These two clients choose the same salts, which must not bring them into the same cache.
+	// These two clients send the same cache_salt values, which must not make them share a cache.
 	s.client("app").Tenants, s.client("nginx").Tenants = 2, 2
 }
 
-// isolationFilters returns the filter for the CacheIsolation, or nil.
+// isolationFilters returns the filter that configures the model's cacheIsolation, or nil if CacheIsolation is empty.
 func (m *model) isolationFilters() []ir.Filter {
 	if m.CacheIsolation == "" {
 		return nil
@@ -33,7 +33,7 @@ func (m *model) isolationFilters() []ir.Filter {
 type sentSalt struct {
 	value string
 	to    *engine
-	// isRelease is set for a call that only frees the blocks of a prefill server.
+	// isRelease is true for a call that only frees the KV cache blocks of a prefill server.
 	isRelease bool
 }
 
@@ -43,13 +43,13 @@ func (w *world) noteSalt(e *engine, r *request, body map[string]gjson.Result) {
 	}
 	salt := body["cache_salt"].Str
 	isRelease := body["kv_transfer_params"].Get("do_remote_prefill").Bool() && limitOf(body) == 1
-	if r.tokens == 1 { // The client's own call looks the same, except for its salt.
+	if r.tokens == 1 { // A client's own one-token call looks like a release, except for its salt.
 		isRelease = isRelease && len(salt) != hex.EncodedLen(sha256.Size)
 	}
 	w.locked(func() { r.salts = append(r.salts, sentSalt{salt, e, isRelease}) })
 }
 
-// ownSalt returns the cache_salt that the client sends, or "".
+// ownSalt returns the cache_salt that the client sends with this call, or "" if it sends none.
 func (c *call) ownSalt() string {
 	if c.Tenants == 0 {
 		return ""
@@ -59,7 +59,7 @@ func (c *call) ownSalt() string {
 
 func isSaltOfTenant(salt string) bool { return strings.HasPrefix(salt, "tenant-") }
 
-// cacheOwner has all that must be equal for two requests to share a cache.
+// cacheOwner contains everything that must be equal for two requests to share a prefix cache.
 type cacheOwner struct{ client, user, ownSalt string }
 
 func (j *judge) cacheOwnerOf(r *request) cacheOwner {
@@ -70,7 +70,8 @@ func (j *judge) cacheOwnerOf(r *request) cacheOwner {
 	return owner
 }
 
-// saltsHaveOneOwner covers both data planes, and all servers, roles and models that a request has reached.
+// saltsHaveOneOwner checks that each cache salt belongs to one cacheOwner, and that each owner has one salt. It covers
+// all proxy Pods, and all servers, roles and models that a request has reached.
 func (j *judge) saltsHaveOneOwner() {
 	if j.CacheIsolation == "" {
 		return
@@ -82,7 +83,8 @@ func (j *judge) saltsHaveOneOwner() {
 			other, isUsed := owners[sent.value]
 			var kind string
 			switch {
-			// A provider's request is attributed by its topic, which several clients can share. Ollama's API has no salt.
+			// The simulation attributes a provider's request by its topic, which several clients can share. Ollama's
+			// API has no salt.
 			case sent.to.isProvider, r.api() == ollamaAPI:
 				if sent.value != "" && !isSaltOfTenant(sent.value) {
 					kind = "a request that must stay unchanged has the Gateway's salt"
@@ -90,7 +92,7 @@ func (j *judge) saltsHaveOneOwner() {
 			case sent.value == "" || isSaltOfTenant(sent.value):
 				kind = "an engine gets a request without the Gateway's salt"
 			case sent.isRelease:
-				if isUsed { // The call to prefill has come first.
+				if isUsed { // The prefill call, which registers the request's salt, has come first.
 					kind = "the release of a prefill has the salt of a request"
 				}
 			case isUsed && other != owner:

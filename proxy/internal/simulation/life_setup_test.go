@@ -9,45 +9,51 @@ import (
 )
 
 const (
-	// A call hangs if it is still open hangTime after the last call has begun.
+	// A call counts as hanging if it is still open hangTime after the clients have stopped beginning calls.
 	hangTime = 3 * time.Minute
-	// logTime is how long a data plane may go on with a request whose client has left, as it does for a hand-over.
+	// logTime is how long a proxy Pod may continue to handle a request after its client has disconnected, as it does to
+	// hand a prompt over from prefill to decode.
 	logTime = 3 * time.Minute
 )
 
-// setup is the scenario of a life, with the steps that give the same on a cluster.
+// setup is the scenario of one TestLives case while it is being built. The failure scenario and each feature modify it,
+// and record in recipe how to reproduce their change on a cluster.
 type setup struct {
 	*model
-	// models has that first model, and then the further models of its host.
+	// models contains the embedded first model, followed by the other models on the same host.
 	models []*model
-	// neighbors only compete for the audit log, so the other promises ignore them and their requests.
+	// neighbors are models that only compete for the audit log, so the other invariants ignore them and their requests.
 	neighbors []*model
 	seed      uint64
 	recipe
 	auditSettings
-	// duration is how long the clients begin calls.
+	// duration is how long the clients begin new calls, and troubleBegins is when the failure or overload starts.
 	duration, troubleBegins time.Duration
-	// noticed is 0, or when the data planes must have found an outage. Until then, docs/providers.md lets them lose requests.
+	// noticed is when the proxy Pods must have detected an outage, or 0 if there is no outage. Until then,
+	// docs/providers.md allows them to lose requests.
 	noticed time.Duration
-	// bystanders are the clients that ask for little, and troubleClients those that cause the trouble.
+	// bystanders are the ordinary clients, which send little traffic. troubleClients are the clients that cause the
+	// failure or overload.
 	bystanders, troubleClients []*client
-	// outageStep is empty, or says how a person takes down the model whose name is its argument.
+	// outageStep is a format string for the instruction that takes a model down on a cluster. Its argument is the
+	// model's name. It is empty if there is no outage.
 	outageStep string
 	// gatewayRestart is when the first proxy Pod is replaced, or 0 if the Gateway does not restart.
 	gatewayRestart time.Duration
 }
 
-// setup returns a model with its ordinary clients, and then adds the trouble and the features.
+// setup builds the test case's scenario. It creates a model with its ordinary clients, and then applies the trouble and
+// the features.
 func (l life) setup() *setup {
 	random := l.random("setup")
 	s := &setup{seed: l.seed, duration: 30 * time.Second, model: &model{
 		Team: "a", Engines: 4, Slots: 4, StatedSlots: 4, NoQueue: true, PrefixAware: true, PromptsTakeTime: true,
 		LoadingTime: 3 * time.Second, ListsDraining: true,
-		// So a stream pauses after its first token, as it does while an engine collects the call of a tool.
+		// This makes a stream pause after its first token, as it does while an engine assembles a tool call.
 		StreamInterval: 15,
 	}}
 	s.models = []*model{s.model}
-	// The earlier time is while a model wakes, and before a data plane has measured anything.
+	// At the earlier time, a model is still in its cold start, and the proxy Pods have not measured anything yet.
 	s.troubleBegins = pick(random, 2*time.Second, 8*time.Second)
 	s.addBystander(&client{Name: "chat", PerSecond: 0.4, AsksForUsage: true, Forms: chats()})
 	s.addBystander(&client{Name: "app", PerSecond: 0.4, Forms: chats()})
@@ -63,14 +69,16 @@ func (l life) setup() *setup {
 			s.at(m.Outage.From, s.outageStep, m.name())
 		}
 	}
-	// The place of a client decides its calls, which must be the same in the twin without the idle client.
+	// A client's position in the list determines its random calls. Move the idle client to the end, so that the other
+	// clients' calls are the same in the control run without it.
 	if i := slices.IndexFunc(s.Clients, func(c *client) bool { return c.Name == idleClient }); i >= 0 {
 		s.Clients = slices.Concat(s.Clients[:i], s.Clients[i+1:], s.Clients[i:i+1])
 	}
 	return s
 }
 
-// chats returns the Forms of a client to which features add further forms.
+// chats returns the initial Forms of a client that sends chat requests. Features add more forms to any client that has
+// Forms.
 func chats() []form { return []form{{API: chatAPI}} }
 
 func (s *setup) alsoSend(f form) {
@@ -91,7 +99,8 @@ func (s *setup) addTroubleClient(c *client) {
 	s.troubleClients = append(s.troubleClients, s.add(c))
 }
 
-// add gives a client the usual answers, and the patience of the others. An answer takes two seconds.
+// add adds a client to the first model. It fills in defaults for the prompt, the response and the parser, allows two
+// retries, and copies the first client's idle timeout. A default response takes two seconds.
 func (s *setup) add(c *client) *client {
 	c.Tokens, c.PromptBytes, c.Parser = cmp.Or(c.Tokens, 20), cmp.Or(c.PromptBytes, 200), cmp.Or(c.Parser, strictParser)
 	c.IdleTimeout, c.Retries = 2*time.Minute, 2
@@ -106,30 +115,33 @@ func (s *setup) client(name string) *client {
 	return s.Clients[slices.IndexFunc(s.Clients, func(c *client) bool { return c.Name == name })]
 }
 
-// record is what has happened in one run of a life.
+// record contains everything that was observed in one run of a TestLives case. The invariants are checked against it
+// after the run.
 type record struct {
 	*setup
 	world *world
-	// hanging are the calls of bystanders that were still open at the end.
+	// hanging contains the ordinary clients' calls that were still open at the end.
 	hanging []*call
 	neglect neglect
 	ledger  ledger
 	afterwards
-	// sharersWereServing has the result of sharersAreServing for each step.
+	// aliasMembersWereServing contains the result of aliasMembersAreServing for each step.
 	sharersWereServing map[time.Duration]bool
-	// lastRouted has the last time at which the data planes had each address.
+	// lastRouted is the last time at which the proxy Pods could route requests to each engine, by IP address.
 	lastRouted map[string]time.Duration
-	// oldVacancies has an entry for each step in which the rollout is held.
+	// oldVacancies contains the old server that has been free the longest, for each step in which the rollout is held.
 	oldVacancies map[time.Duration]vacancy
 	wasBusy      map[serverStep]bool
-	// peersAt is the number of other proxy Pods that each Pod has, at each step of a life with a restart.
+	// peersAt is the number of peers that each proxy Pod has at each step. It is filled only if the Gateway restarts.
 	peersAt map[time.Duration]int
 }
 
-// run is for a twin, of which nobody asks what is left afterwards.
+// run runs the test case without the recovery phase at the end. That is enough for a control run, whose final state is
+// not checked.
 func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *testing.T) {}) }
 
-// runAndThen lets the clients begin their calls, and calls then when the bystanders have ended theirs.
+// runAndThen runs the test case until the ordinary clients' calls have ended or are considered to hang. It then
+// disconnects all clients, and calls then while the simulation is still running.
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
 	r.lastRouted, r.wasBusy = map[string]time.Duration{}, map[serverStep]bool{}
@@ -166,7 +178,7 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	return r
 }
 
-// ownDeployments leaves out the neighbors.
+// ownDeployments returns the deployments of all models except the neighbors, which exist only to load the audit log.
 func (r *record) ownDeployments() []*deployment { return r.world.deployments[:len(r.models)] }
 
 func (w *world) awaitLog() {
@@ -184,7 +196,7 @@ func (r *record) openCalls() (open []*call) {
 	return slices.DeleteFunc(open, (*call).hasNoStandIn)
 }
 
-// modelsTriedBy returns the models at which a request can have waited, according to the access log.
+// modelsTriedBy returns the models for which a request may have waited, according to the access log.
 func (r *record) modelsTriedBy(try *request) (tried []*model) {
 	for _, line := range r.world.log.lines[try.number] {
 		for _, m := range r.models {
@@ -196,7 +208,7 @@ func (r *record) modelsTriedBy(try *request) (tried []*model) {
 	return tried
 }
 
-// callsOf returns all calls of a client.
+// callsOf returns all calls of the clients with the given name.
 func (r *record) callsOf(name string) (calls []*call) {
 	for _, caller := range r.world.callers {
 		if caller.Name == name {

@@ -9,10 +9,11 @@ import (
 // A request may be overtaken by requests that its client has sent up to this much later, as docs/load-balancing.md states.
 const maxOvertakingInQueue, maxOvertakingInBuffer = 10 * time.Second, 30 * time.Second
 
-// noRequestStarves compares each request with the later requests of its own client, which no priority or fairness rule separates.
+// noRequestStarves checks that no request is overtaken by a much later request of the same client. No priority or
+// fairness rule separates the requests of one client.
 func (j *judge) noRequestStarves() {
 	for r := range j.requests {
-		// If a request has tried several models, the log does not show when it waited for which.
+		// If a request has tried several models, the access log does not show when it waited for which model.
 		tried := j.modelsTriedBy(r)
 		if waitedForSeveralModels.Applies(len(tried) > 1) || len(tried) == 0 {
 			continue
@@ -29,9 +30,11 @@ func (j *judge) noRequestStarves() {
 	}
 }
 
-// lastToOvertake returns the latest request of the same client that reached a model while a request was still waiting for it.
+// lastToOvertake returns the latest request of the same client and proxy Pod that reached the model m while r was still
+// waiting for it, or nil.
 func (j *judge) lastToOvertake(r *request, m *model) (last *request) {
-	// A list logs the sum of the waits of its parts, so the arrival of its first part limits the time.
+	// For a prompt list, the log has the sum of the waits of all parts, so cap the wait at the arrival of the first
+	// part.
 	queued := time.Duration(j.world.log.lines[r.number][0].QueueDuration * float64(time.Second))
 	waitedUntil := min(r.sent+queued, r.closed, cmp.Or(r.reached, r.closed))
 	for other := range j.requests {

@@ -19,14 +19,16 @@ var (
 	onlyTrouble  = flag.String("trouble", "", "the name of the only trouble that TestLives runs, for each seed")
 )
 
-// life is a trouble with some features. Its seed decides all details, whichever features it has.
+// life is one test case of TestLives: a trouble (a failure or an overload) combined with a set of features. The seed
+// determines all other details, independently of which features are on.
 type life struct {
 	seed     uint64
 	trouble  trouble
 	features []feature
 }
 
-// TestLives prints the life with the fewest features that it finds for each kind of violation.
+// TestLives checks the invariants for every pair of features in every failure scenario. For each kind of violation, it
+// prints the failing case with the fewest features that it can find.
 func TestLives(t *testing.T) {
 	invariantexceptions.Report(t)
 	hasFailed, count := map[string]bool{}, 0
@@ -45,7 +47,8 @@ func TestLives(t *testing.T) {
 	t.Logf("%d lives", count)
 }
 
-// TestLivesThatHaveFailed has lives beyond the usual seeds that have once shown a fault.
+// TestLivesThatHaveFailed contains regression cases that the default seeds do not cover. Each once revealed a bug in
+// the product or in a check.
 func TestLivesThatHaveFailed(t *testing.T) {
 	for _, failed := range []struct {
 		fault             string
@@ -109,7 +112,8 @@ func livesToRun(t *testing.T, seed uint64) []life {
 	switch {
 	case *onlyFeatures != "":
 		return []life{lives[0].withOnly(t, *onlyFeatures)}
-	// The race detector makes a life ten times as slow. So it gets only the life with all features, and none with a load.
+	// The race detector makes a run ten times as slow. With it, run only the case with all features, and skip the
+	// overloads.
 	case hasRaceDetector && lives[0].trouble.isLoad:
 		return nil
 	case hasRaceDetector:
@@ -120,7 +124,7 @@ func livesToRun(t *testing.T, seed uint64) []life {
 	return append(lives, outagesOf(lives)...)
 }
 
-// withOnly returns the life with the features that a flag names.
+// withOnly returns the test case with exactly the features in names, a comma-separated list as in the -features flag.
 func (l life) withOnly(t *testing.T, names string) life {
 	l.features = nil
 	for name := range strings.SplitSeq(names, ",") {
@@ -157,10 +161,11 @@ func (l life) without(name string) life {
 	return l
 }
 
-// random returns the source for one part of a life, so that the other parts stay as they are without it.
+// random returns a separate random source for the named part of the test case, so that removing one part does not
+// change the other parts.
 func (l life) random(part string) *rand.Rand {
 	hash := fnv.New64()
-	_, _ = hash.Write([]byte(part)) // It never fails.
+	_, _ = hash.Write([]byte(part)) // Writing to a hash never fails.
 	return rand.New(rand.NewPCG(l.seed, hash.Sum64()))
 }
 
@@ -168,7 +173,8 @@ func (l life) String() string {
 	return fmt.Sprintf("seed %d (%s) with the features %s", l.seed, l.trouble.name, namesOf(l.features))
 }
 
-// shrink drops the features without which a life still fails in the same way, and describes what is left.
+// shrink removes each feature without which the test case still fails in the same way. It returns a report of the
+// remaining case, with instructions to reproduce it.
 func (l life) shrink(t *testing.T, v violation) string {
 	for _, f := range slices.Backward(l.features) {
 		if !*shrinks {

@@ -5,12 +5,13 @@ import (
 	"time"
 )
 
-// trouble is what happens to a model during a life.
+// trouble is a failure scenario: a failure, an overload or another disruption that a model suffers during a TestLives
+// case.
 type trouble struct {
 	name string
-	// isLoad says that it consists of more requests than the engines can answer.
+	// isLoad is true if the trouble is an overload, in which clients send more requests than the engines can serve.
 	isLoad bool
-	// cause changes the scenario, and says how a person does the same on a cluster.
+	// cause adds the trouble to the scenario, and records the steps that reproduce it on a cluster.
 	cause func(s *setup, random *rand.Rand)
 }
 
@@ -36,7 +37,7 @@ var troubles = []trouble{
 		s.at(s.troubleBegins, "Kill each engine that has generated %d tokens for crasher: kubectl exec POD -- pkill -KILL vllm", crashAfter)
 	}},
 	{name: "a broken connection", cause: func(s *setup, _ *rand.Rand) {
-		// These times fall into an answer of each client, and into the wait of long prompts for their first token.
+		// At these times, each client is receiving a response, and the long prompts are waiting for their first token.
 		for _, after := range []time.Duration{5000, 11_300, 17_600} {
 			at := s.troubleBegins + after*time.Millisecond
 			s.addTroubleClient(&client{Name: "reader", From: at - 12*step, AtOnce: 2, PromptBytes: 30_000, Forms: chats()})
@@ -49,19 +50,19 @@ var troubles = []trouble{
 		s.addTroubleClient(&client{Name: "script", PerSecond: 0.5, Timeout: 600 * time.Millisecond, Forms: chats()})
 	}},
 	{name: "a flood", isLoad: true, cause: func(s *setup, _ *rand.Rand) {
-		// It begins with questions about one document, for which the engines together still have room.
+		// The flood begins with questions about one document, for which the engines together still have enough slots.
 		slots := s.Engines * s.Slots
 		s.addTroubleClient(&client{Name: "flood", AtOnce: slots * 3 / 4, SystemBytes: 20_000, Tokens: 60})
 		s.addTroubleClient(&client{Name: "flood", From: s.troubleBegins + 10*time.Second, Workers: 5 * slots, Forms: chats()})
 	}},
 	{name: "a job with long prompts", isLoad: true, cause: func(s *setup, random *rand.Rand) {
 		s.Engines, s.Slots, s.StatedSlots = pick(random, 1, 2), 64, 64
-		// Beside the job, the long answers of one client hold many slots.
+		// While the job runs, the long responses of one client occupy many slots.
 		s.duration, s.client("app").Tokens = 45*time.Second, 100
-		// A few workers keep the engines busy, and many also take all their slots.
+		// A few workers are enough to keep the engines busy, and many workers also take all of their slots.
 		workers := pick(random, 24*s.Engines, 100)
 		s.addTroubleClient(&client{Name: "job", Workers: workers, PromptBytes: 8000, Tokens: 1, Forms: chats()})
-		// An order by size alone would never reach this document.
+		// A queue that ordered requests only by size would never serve this document.
 		s.addTroubleClient(&client{Name: "job", From: s.troubleBegins + 5*time.Second, AtOnce: 1, PromptBytes: 40_000, Tokens: 1})
 	}},
 	{name: "a rollout", cause: func(s *setup, random *rand.Rand) {

@@ -11,12 +11,12 @@ import (
 
 const userHeader, aliceAddress = "X-User", "alice@example.com"
 
-// sender is a way in which a person calls as a member of a client.
+// sender is one way in which an end user identifies themselves through a client: with an API key, a header, or both.
 type sender struct {
-	// keySuffix is appended to the client's API key, and key has the details of the resulting API key.
+	// keySuffix is appended to the client's API key, and key contains the settings of the resulting API key.
 	keySuffix string
 	key       tokenpolicy.Key
-	// header is the value of the userHeader, and user is who must be charged.
+	// header is the value of userHeader, and user is the user who must be charged.
 	header, user string
 }
 
@@ -27,7 +27,7 @@ var senders = []sender{
 	{"-page", tokenpolicy.Key{ForUsers: true}, "bob", "bob"},
 }
 
-// respellings has other values of the userHeader that must not change who is charged.
+// respellings lists equivalent spellings of each userHeader value. The spelling must not change who is charged.
 var respellings = map[string][]string{
 	aliceAddress: {aliceAddress, "ALICE@EXAMPLE.COM", "alice@Example.com\u00a0"},
 	"bob":        {"bob", "\ufeffbob"},
@@ -40,7 +40,7 @@ func addUsers(s *setup, _ *rand.Rand) {
 	s.before("Send each request with one of the keys of its client, which end in nothing, -alice and -page, and with the header " + userHeader + ".")
 }
 
-// sender is the same for all calls of a conversation.
+// sender returns how the call's user is identified. It is the same for all calls of a conversation.
 func (c *call) sender() sender {
 	if !c.deployment.HasUsers {
 		return sender{}
@@ -48,7 +48,7 @@ func (c *call) sender() sender {
 	return senders[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(senders))]
 }
 
-// credentials returns the headers that say who calls, without the last line break.
+// credentials returns the header lines that identify the caller, without the last line break.
 func (c *call) credentials() string {
 	s := c.sender()
 	headers := "Authorization: Bearer " + c.apiKey() + s.keySuffix
@@ -58,7 +58,7 @@ func (c *call) credentials() string {
 	return headers
 }
 
-// keysOfUsers returns the keys that a client has beside its own.
+// keysOfUsers returns the API keys that a client has for its users, in addition to its own key.
 func (m *model) keysOfUsers(c *client) (keys []tokenpolicy.Key) {
 	for _, s := range senders {
 		if m.HasUsers && s.keySuffix != "" {
@@ -75,7 +75,8 @@ func (j *judge) namesReachNoEngine() {
 	}
 }
 
-// usersHaveTheirOwnBudgets checks each proxy Pod separately, because the Pods do not share usage through Valkey.
+// usersHaveTheirOwnBudgets checks that a user's budget stops that user, and only that user. It checks each proxy Pod
+// separately, because the simulated Pods do not share usage through Valkey.
 func (j *judge) usersHaveTheirOwnBudgets() {
 	for r := range j.requests {
 		for _, line := range j.world.log.lines[r.number] {
@@ -95,7 +96,7 @@ func (j *judge) usersHaveTheirOwnBudgets() {
 	}
 }
 
-// spentByUser adds up the tokens of the selected requests that have the same user and proxy Pod as r.
+// spentByUser adds up the tokens of the selected requests that have the same client, user and proxy Pod as r.
 func (j *judge) spentByUser(r *request, counts func(*request) bool) (tokens int) {
 	for o := range j.requests {
 		if o.Name == r.Name && o.pod == r.pod && o.sender().user == r.sender().user && counts(o) {

@@ -8,10 +8,11 @@ import (
 	"time"
 )
 
-// This file has the trouble of a bad version, and judges all rollouts.
+// This file simulates the rollout of a version that fails requests, and contains the checks that apply to all rollouts.
 
 func rollOutBadVersion(s *setup, random *rand.Rand) {
-	// A model that sleeps has woken by then. Unless the rollout is held early, a request can meet two new replicas.
+	// A model that scales up from zero has finished its cold start by this time. Unless the rollout is held early, a
+	// request can reach two new replicas.
 	s.troubleBegins, s.duration = 6*time.Second, 35*time.Second
 	s.Rollout, s.MinReady = s.troubleBegins, 7*time.Second
 	status := pick(random, http.StatusInternalServerError, http.StatusBadGateway, http.StatusBadRequest, http.StatusUnprocessableEntity)
@@ -20,7 +21,7 @@ func rollOutBadVersion(s *setup, random *rand.Rand) {
 		s.holdOnAllErrors()
 	}
 	s.addTroubleClient(&client{Name: "agent", PerSecond: 3, Tokens: 5, UsesTools: true, SystemBytes: pick(random, 0, 2000), Forms: chats()})
-	// The old replicas have no room for all of these calls.
+	// The old replicas do not have enough slots for all of these calls.
 	s.addTroubleClient(&client{Name: "agent", From: s.duration - 2*time.Second, AtOnce: 18, Tokens: 5, UsesTools: true})
 	s.at(s.Rollout, "With minReadySeconds: %.0f, roll out an image of %s that fails requests: %+v", s.MinReady.Seconds(), modelName, s.Defect)
 }
@@ -30,7 +31,8 @@ func (s *setup) holdOnAllErrors() {
 	s.set(gatewayRef, "holdRolloutOn: AllErrors")
 }
 
-// oldVersionAnswers needs no twin, since this trouble leaves a healthy old server until the end of a life.
+// oldVersionResponds checks that a request that fails at the bad version is still served, unless an exception applies.
+// It needs no control run, because this scenario keeps a healthy old server until the end.
 func (j *judge) oldVersionAnswers() {
 	for r := range j.requests {
 		hasFailed := r.result.outcome == refused || r.result.outcome == broken
@@ -40,8 +42,8 @@ func (j *judge) oldVersionAnswers() {
 	}
 }
 
-// watchOldServers notes for each step since when an old server has had room. A queue and a second data plane have reasons to
-// count a free slot as taken, so with either only an empty server counts.
+// watchOldServers records, in each step of a held rollout, since when an old server has had a free slot. With a queue,
+// ranks or a second proxy Pod, the proxy can have reasons to count a free slot as used, so only an empty server counts.
 func (r *record) watchOldServers(d *deployment, now time.Duration) {
 	if !d.isHeld(now) {
 		return
@@ -55,7 +57,7 @@ func (r *record) watchOldServers(d *deployment, now time.Duration) {
 }
 
 func (j *judge) failedVersionComesLast() {
-	// A slot of decode is taken before its request arrives there, so the room has to last for a while.
+	// A decode slot is assigned before its request arrives there, so the old server must stay free for a while.
 	const prefillTime = time.Second
 	for r := range j.requests {
 		if !j.isHeldAt(r.sent) {
@@ -83,7 +85,8 @@ func (j *judge) onlyBadVersionsAreBlamed() {
 	}
 }
 
-// badVersionsAreHeld allows three times the evidence that a hold needs at least. The last requests are reported too late.
+// badVersionsAreHeld checks that a rollout is held once the new version has failed three times the minimum number of
+// requests that a hold requires. The last requests do not count, because they are reported too late.
 func (j *judge) badVersionsAreHeld() {
 	const plenty = 15
 	contradictions := slices.DeleteFunc(slices.Collect(j.requests), func(r *request) bool {

@@ -10,20 +10,24 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 )
 
-// This file has the trouble of a replica that has lost the node of a worker. Its API server keeps all requests open.
+// This file simulates a multi-node replica that loses the node of a worker. The engine's API server keeps all requests
+// open.
 
 const (
-	// workerTimeout takes the place of nodeTimeout, so that clients still send when the node is known to be unreachable.
+	// workerTimeout is a shorter substitute for nodeTimeout, so that clients are still sending when the node is known
+	// to be unreachable.
 	workerTimeout = 8 * time.Second
-	// rescueTime covers the pause between two examinations, one examination, and the answer of another server.
+	// rescueTime is how long a request may stay open after its worker is known to be lost. It covers the pause between
+	// two health checks, one check, and the response of another server.
 	rescueTime = 2*health.MinWatchPeriod + 10*time.Second
 )
 
-// workerLoss happens to the first replica of a model, unless From is 0.
+// workerLoss describes how the first replica of a model loses a worker's node. No worker is lost if From is 0.
 type workerLoss struct {
 	From      time.Duration
 	OfPrefill bool
-	// LeavesEndpoints says that the replica is taken out and replaced as soon as its node is known to be unreachable.
+	// LeavesEndpoints is true if the replica is removed from the endpoints and replaced as soon as its node is known to
+	// be unreachable.
 	LeavesEndpoints bool
 }
 
@@ -36,7 +40,8 @@ func loseWorker(s *setup, random *rand.Rand) {
 	s.at(s.troubleBegins, "Switch off the node of one worker of %s: %+v", modelName, s.WorkerLoss)
 }
 
-// causeWorkerLoss is for each step.
+// causeWorkerLoss freezes the affected Pod when its worker is lost, and may remove the replica once the loss is known.
+// It must be called in each step.
 func (d *deployment) causeWorkerLoss(now time.Duration) {
 	switch loss := d.WorkerLoss; {
 	case loss.From == 0, len(d.engines) == 0:
@@ -60,7 +65,8 @@ func (d *deployment) lostWorkers(now time.Duration) *balancing.LostWorkers {
 	return &balancing.LostWorkers{Servers: []string{d.withoutWorker.address()}}
 }
 
-// noRequestWaitsForLostWorker leaves out responses in the background, which have no open request that a data plane could end.
+// noRequestWaitsForLostWorker checks that requests at a replica with a lost worker end within rescueTime after the loss
+// is known. It skips background responses, which have no open request that the proxy could end.
 func (j *judge) noRequestWaitsForLostWorker() {
 	lost := j.world.deployments[0].withoutWorker
 	for r := range j.requests {

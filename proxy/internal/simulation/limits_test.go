@@ -1,16 +1,17 @@
 package simulation
 
-// The simulation does not copy the limiter. It counts the most that a client can have used, without what time gives back. While
-// even that is within the limits, they excuse neither a wait nor a refusal.
+// The simulation does not reimplement the rate limiter. It computes an upper bound of each client's usage, and ignores
+// the tokens that are replenished over time. While even that bound is within the limits, the limits excuse neither a
+// wait nor a rejection.
 
-// account is whom a limit applies to. Without a store, each data plane counts by itself.
+// account is the scope to which a rate limit applies. Without Valkey, each proxy Pod counts separately.
 type account struct {
 	plane int
 	// client is empty if all clients share the limit.
 	client string
 }
 
-// usage is the most that an account can have used.
+// usage is an upper bound of what an account has used of its limits.
 type usage struct{ openRequests, spentTokens, reservedTokens int }
 
 func (m *model) accountOf(r *request) account {
@@ -28,7 +29,7 @@ func (d *deployment) usage() map[account]usage {
 	for _, r := range d.requests {
 		u := all[d.accountOf(r)]
 		u.openRequests++
-		// A request that waits for a slot has reserved nothing.
+		// A request that waits for a slot has not reserved any tokens.
 		if r.delivered > 0 {
 			u.reservedTokens += r.reservation()
 			u.spentTokens += r.cost()
@@ -50,10 +51,11 @@ func (m *model) exceedsTokenLimit(tokens int) bool {
 	return m.TokensPerMinute > 0 && tokens > m.TokensPerMinute
 }
 
-// mostPromptTokens leaves room for the number in a prompt, and for the template of a chat.
+// mostPromptTokens returns an upper bound of the tokens in one prompt. It allows for the number at the start of the
+// prompt, and for the chat template.
 func (c *client) mostPromptTokens() int { return c.PromptBytes/bytesPerToken + 32 }
 
-// reservation returns the most that a data plane may expect the request to cost.
+// reservation returns the most tokens that the proxy may reserve for the request.
 func (r *request) reservation() int {
 	if r.NoMaxTokens {
 		return r.sequences() * (r.mostPromptTokens() + reservedOutputTokens)
@@ -61,7 +63,8 @@ func (r *request) reservation() int {
 	return r.sequences() * (r.mostPromptTokens() + r.tokens)
 }
 
-// cost returns the most that a data plane may charge. For a request that has failed, it has only its estimate.
+// cost returns the most tokens that the proxy may charge for the request. For a failed request, the proxy can only
+// charge its estimate.
 func (r *request) cost() int {
 	if r.delivered > 0 && r.result != nil && r.result.outcome != answered {
 		return r.reservation()

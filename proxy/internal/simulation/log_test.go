@@ -10,10 +10,10 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
-// accessLog reads the access logs of the data planes.
+// accessLog collects and parses the access logs of all proxy Pods.
 type accessLog struct {
 	mu sync.Mutex
-	// lines are by the number of their request.
+	// lines contains the log records by request number.
 	lines map[int][]accesslog.Record
 }
 
@@ -25,7 +25,7 @@ func (l *accessLog) Write(lines []byte) (int, error) {
 		if err := json.Unmarshal(line, &record); err != nil {
 			panic(err)
 		}
-		if record.Method == http.MethodGet { // A fetch is a part of the request that has created its response.
+		if record.Method == http.MethodGet { // The fetch of a background response counts as part of the request that created it.
 			continue
 		}
 		number := must(strconv.Atoi(record.RequestID))
@@ -34,7 +34,7 @@ func (l *accessLog) Write(lines []byte) (int, error) {
 	return len(lines), nil
 }
 
-// requests returns how many requests have a line.
+// requests returns how many requests have a line in the access log.
 func (l *accessLog) requests() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()

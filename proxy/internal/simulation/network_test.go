@@ -13,10 +13,11 @@ import (
 	"time"
 )
 
-// socketBuffer is how many bytes a connection takes before its writer has to wait for the reader.
+// socketBuffer is how many bytes a connection buffers before its writer has to wait for the reader.
 const socketBuffer = 64 << 10
 
-// network has the listeners by address. Unlike those of net.Pipe, its connections have buffers, as sockets do.
+// network is an in-memory network of listeners, keyed by address. Unlike net.Pipe, its connections are buffered, as
+// sockets are.
 type network struct {
 	listeners sync.Map
 	order     *turnstile
@@ -59,7 +60,7 @@ type listenerState int
 const (
 	accepting listenerState = iota
 	refusing
-	// unreachable listeners answer no packet.
+	// unreachable means that the listener drops all packets, so a dial hangs.
 	unreachable
 )
 
@@ -72,7 +73,7 @@ type listener struct {
 
 	mu    sync.Mutex
 	state listenerState
-	// pipes are those of its connections.
+	// pipes contains both directions of each of the listener's connections.
 	pipes []*pipe
 }
 
@@ -96,7 +97,7 @@ func (l *listener) setState(state listenerState) {
 	}
 }
 
-// cutConnections makes both ends of each connection fail with an error. Their readers notice that one after the other.
+// cutConnections makes both ends of each connection fail with err. Blocked readers are woken one at a time.
 func (l *listener) cutConnections(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -137,7 +138,7 @@ type pipe struct {
 	unread                      bytes.Buffer
 	readerClosed, writerClosed  bool
 	readDeadline, writeDeadline time.Time
-	// losesBytes says that nothing arrives any more, and err that the connection is cut.
+	// losesBytes is true if the pipe no longer delivers any data. err is set once the connection has been cut.
 	losesBytes bool
 	err        error
 }

@@ -14,18 +14,21 @@ import (
 var runsOfADay = flag.Uint64("runs", 1, "the number of seeds for each day that is compared with a twin")
 
 const (
-	// These are the most that the rules may cost, as factors.
+	// These are the largest factors by which the adaptive rules may increase the wait and the GPU hours, and by which a
+	// queue may increase the duration of a prompt list.
 	maxWaitCost, maxHoursCost, maxListCost = 1.05, 1.1, 1.2
-	// maxBacklogCost replaces maxWaitCost for a job whose backlog waits in the data planes instead of in the engine, so that others
-	// can pass it. Each data plane has a line of its own, so the waits vary more. Their median has the limit of maxMedianCost.
+	// maxBacklogCost replaces maxWaitCost for a batch job whose backlog waits in the proxy Pods instead of in the
+	// engine, so that other requests can pass it. Each proxy Pod has its own queue, so the waits vary more. Their
+	// median is limited by maxMedianCost.
 	maxBacklogCost = 1.6
-	// maxTrace is the factor by which sizes and replicas may differ from a day without trouble, healingTime after its end.
-	// They are compared for traceTime.
+	// maxTrace is the factor by which measured server capacities and replica counts may differ from a run without the
+	// failure, healingTime after the failure has ended. They are compared over traceTime.
 	maxTrace               = 1.25
 	healingTime, traceTime = 2 * time.Minute, 30 * time.Second
 )
 
-// TestOrdinaryDays shows that the rules for rare failures cost ordinary traffic almost nothing, and that trouble leaves no trace.
+// TestOrdinaryDays shows that the adaptive rules for rare failures cost ordinary traffic almost nothing, and that a
+// failure has no lasting effect.
 func TestOrdinaryDays(t *testing.T) {
 	for _, d := range days {
 		if testing.Short() && !d.isMain {
@@ -45,7 +48,7 @@ func TestOrdinaryDays(t *testing.T) {
 	}
 }
 
-// runDay runs a scenario in which engines come and go.
+// runDay runs a scenario in which the autoscaler and rollouts can add and remove engines.
 func runDay(t *testing.T, s *scenario, seed uint64) *world {
 	t.Helper()
 	s.Models[0].Team = "a"
@@ -61,7 +64,7 @@ func runDay(t *testing.T, s *scenario, seed uint64) *world {
 	})
 }
 
-// twins has the runs of a day, and those that differ from them in one thing.
+// twins contains the runs of one workload, and the control runs that each differ from them in one respect.
 type twins struct{ withRules, withoutRules, withoutTrouble, withoutQueue runs }
 
 func (all *twins) add(t *testing.T, d day, seed uint64) {
@@ -84,10 +87,10 @@ func (all *twins) add(t *testing.T, d day, seed uint64) {
 	}
 }
 
-// verdict has what is wrong with a day.
+// verdict contains the measurements of a workload, and the expectations that it has failed.
 type verdict struct{ figures, faults []string }
 
-// limit notes a figure beside that of a twin, and a fault if it is above most.
+// limit records a measurement next to its value in the control run (twin), and records a failure if got exceeds most.
 func (v *verdict) limit(what string, got, twin, most float64) {
 	v.figures = append(v.figures, fmt.Sprintf("%s %.4g (twin %.4g)", what, got, twin))
 	if got > most {
@@ -95,8 +98,9 @@ func (v *verdict) limit(what string, got, twin, most float64) {
 	}
 }
 
-// limitWaits compares the calls from some time on. The simulation cannot tell times apart that differ by less than a step.
-// withBacklog is the name of a client, or empty.
+// limitWaits compares each client's time to first token with the control runs, for the calls that began at or after
+// since. It allows a difference of one step, which is the simulation's resolution. withBacklog names the client to
+// which maxBacklogCost applies, or is empty.
 func (v *verdict) limitWaits(what string, got, twin runs, since time.Duration, withBacklog string) {
 	waits, twinWaits := got.waits(since), twin.waits(since)
 	for _, name := range slices.Sorted(maps.Keys(twinWaits)) {

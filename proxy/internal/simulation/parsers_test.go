@@ -8,21 +8,22 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// This file has what the software of clients makes of an answer with status 200.
+// This file simulates how real client libraries parse a response with status 200.
 
-// parser is the way in which a client finds the events of a stream. Without one, a client only counts the tokens.
+// parser selects how a client splits a stream into events. A client without a parser only counts the tokens.
 type parser string
 
 const (
 	// strictParser follows the standard for server-sent events.
 	strictParser parser = "strict"
-	// difyParser cuts a stream at its blank lines, and drops each piece that begins with a colon.
+	// difyParser splits a stream at its blank lines, and drops each piece that begins with a colon, as Dify does.
 	difyParser parser = "Dify"
-	// goParser is that of OpenAI's SDK for Go up to version 2. It takes each blank line for the end of an event with JSON.
+	// goParser behaves like OpenAI's Go SDK up to version 2. It treats each blank line as the end of an event that
+	// contains JSON.
 	goParser parser = "OpenAI's SDK for Go"
 )
 
-// userAgents are the names with which the clients introduce themselves.
+// userAgents contains the User-Agent header that a client with each parser sends.
 var userAgents = map[parser]string{"": "curl/8.14.1", strictParser: "node", difyParser: "python-requests/2.32.3", goParser: "OpenAI/Go 1.12.0"}
 
 type event struct{ name, data string }
@@ -68,7 +69,8 @@ const (
 	errorFields    = "error.type error.message"
 )
 
-// schemas have the fields that each kind of event or answer of an API must have. Any other kind is not a part of that API.
+// schemas lists the required fields for each kind of event or response in each API. A kind that is not listed is not
+// valid in that API.
 var schemas = map[apiPath]map[string]string{
 	chatAPI:        {"chat.completion": choicesFields + " usage", "chat.completion.chunk": choicesFields, "error": errorFields},
 	completionsAPI: {"text_completion": choicesFields, "error": errorFields},
@@ -97,28 +99,29 @@ var schemas = map[apiPath]map[string]string{
 	ollamaAPI: {"": "model created_at message done", "error": "error"},
 }
 
-// textPaths say where a kind of event or answer has new text, unless it has choices.
+// textPaths contains the JSON path of the generated text for each kind of event or response that has no choices.
 var textPaths = map[string]string{
 	"response": "output", "response.output_text.delta": "delta", "message": "content", "content_block_delta": "delta", "": "message",
 }
 
-// flaw is something in an answer that breaks its client, or that misleads it. Flaws of one kind have the same cause.
+// flaw is a defect in a response that breaks or misleads its client. Flaws of the same kind have the same cause.
 type flaw struct{ kind, detail string }
 
-// reading is what a client has found in an answer.
+// reading is what a client has found so far while parsing a response.
 type reading struct {
 	*request
-	// tokensBySequence counts the text.
+	// tokensBySequence counts the received tokens by the index of their sequence.
 	tokensBySequence map[int]int
-	// failure is the first event with an error.
+	// failure is the data of the first error event.
 	failure                            string
 	hasEnded, hasUsage, hasFingerprint bool
-	// nextNumber is the least sequence_number that the next event may have.
+	// nextNumber is the lowest sequence_number that the next event may have.
 	nextNumber int64
 	flaws      []flaw
 }
 
-// parse reads the body of a response with status 200. err is that with which the connection has ended, or nil.
+// parse parses and validates the body of a response with status 200. err is the error that ended the connection, or
+// nil.
 func (r *request) parse(body string, err error) *result {
 	read := &reading{request: r, tokensBySequence: map[int]int{}}
 	for _, e := range r.eventsOf(body, err) {
@@ -214,7 +217,8 @@ func (r *reading) countTokens(kind string, data gjson.Result) {
 	}
 }
 
-// expectWhole is for an answer that has ended without any sign of a failure. SDKs do not miss the last event of a stream.
+// expectWhole checks that a response that ended without any sign of a failure is complete. SDKs do not notice if the
+// last event of a stream is missing.
 func (r *reading) expectWhole() {
 	if !r.hasEnded {
 		r.note("a cut answer looks complete", "it ends after %v tokens", r.tokensBySequence)

@@ -14,25 +14,27 @@ import (
 // providerIP is the address of the provider to which a model falls back.
 const providerIP = "203.0.113.200"
 
-// pod is what an engine has beside it. The engines of a deployment are the first rank of each Pod that generates answers.
+// pod is the part of an engine's state that concerns its Pod: the other ranks, the paired prefill Pod, and connection
+// failures. Each entry of deployment.engines is the first rank of a Pod that generates responses.
 type pod struct {
-	// furtherRanks share its address, and die with it.
+	// furtherRanks are the Pod's other data-parallel ranks. They share the first rank's address, and crash with it.
 	furtherRanks []*engine
-	// prefill is the Pod that comes and goes with it, or nil.
+	// prefill is the prefill Pod that is created and deleted together with this Pod, or nil.
 	prefill    *engine
 	isProvider bool
-	// lastCut is when it has last died or lost its connections, or 0.
+	// lastCut is when the engine last crashed or lost its connections, or 0.
 	lastCut time.Duration
-	// isEjectedAsSilent and lastEjection have an element for each data plane.
+	// isEjectedAsSilent and lastEjection record, for each proxy Pod, whether it has ejected the engine as unresponsive,
+	// and when it last ejected the engine for any reason.
 	isEjectedAsSilent [planes]bool
 	lastEjection      [planes]time.Duration
-	// lastSilence is when an ejection as silent last ended, or 0.
+	// lastSilence is when an ejection for being unresponsive last ended, or 0.
 	lastSilence time.Duration
-	// hadImpatientClient says that a client has given up on the engine.
+	// hadImpatientClient is true if a client has given up on a request that reached the engine.
 	hadImpatientClient bool
 }
 
-// equip gives a new engine its further ranks, its prefill Pod, and the freezes that await them.
+// equip gives a new engine its other ranks, its prefill Pod, and its scheduled freezes.
 func (d *deployment) equip(e *engine) {
 	like := func(original *engine, name string) *engine {
 		other := *original
@@ -59,7 +61,8 @@ func (d *deployment) equip(e *engine) {
 	}
 }
 
-// newProvider returns an engine that always has room, and that no trouble reaches.
+// newProvider returns an engine that simulates an external provider. It always has free slots, and the scenario's
+// failures do not affect it.
 func newProvider(m *model) *engine {
 	large := &model{Slots: 10_000, StreamInterval: m.StreamInterval}
 	return &engine{model: large, name: "the provider", ip: providerIP, pod: pod{isProvider: true}, cached: map[uint64]bool{}}
@@ -85,12 +88,12 @@ func (e *engine) servers() (all []*engine) {
 	return all
 }
 
-// isIdle reports whether no server of a replica has work.
+// isIdle reports whether all ranks of all Pods of a replica are without work.
 func (e *engine) isIdle() bool {
 	return !slices.ContainsFunc(e.servers(), func(server *engine) bool { return len(server.jobs) > 0 })
 }
 
-// stop ends a replica that has drained.
+// stop terminates a replica. Its Pods refuse new connections, and reset the open ones.
 func (e *engine) stop() {
 	for _, p := range e.pods() {
 		p.listener.setState(refusing)
@@ -102,12 +105,13 @@ func isForPrefill(body map[string]gjson.Result) bool {
 	return body["kv_transfer_params"].Get("do_remote_decode").Bool()
 }
 
-// limitOf returns the most tokens that a request allows for an answer, or 0.
+// limitOf returns the maximum number of output tokens that a request body allows, or 0 if it sets no limit.
 func limitOf(body map[string]gjson.Result) int {
 	return int(cmp.Or(body["max_tokens"].Int(), body["max_completion_tokens"].Int(), body["max_output_tokens"].Int()))
 }
 
-// spread gives the sequences of a request to the ranks that may take them. Like vLLM, it gives each to the least busy rank.
+// spread creates the jobs for a request's sequences on the given ranks. Like vLLM, it assigns each sequence to the
+// least busy rank.
 func spread(ranks []*engine, r *request, prompts []prompt) (jobs []*job) {
 	room := 0
 	for _, p := range prompts {
@@ -124,7 +128,8 @@ func spread(ranks []*engine, r *request, prompts []prompt) (jobs []*job) {
 	return jobs
 }
 
-// takeOver puts the prompts of a job into the cache of its engine, as a decode server reads them from prefill.
+// takeOver adds a job's prompts to its engine's prefix cache, as happens when a decode server reads them from a prefill
+// server.
 func (j *job) takeOver() {
 	for _, s := range j.sequences {
 		for _, prefix := range s.prefixes {
@@ -133,8 +138,8 @@ func (j *job) takeOver() {
 	}
 }
 
-// receive gives some sequences of a request to the ranks of a Pod. r is nil for a health check. The caller calls end under the
-// mutex when its answer ends.
+// receive starts the sequences in a request body on the ranks of a Pod. r is nil for a health check. When the response
+// ends, the caller must call end while holding w.mu.
 func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Result) (jobs []*job, end func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -150,7 +155,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 	case r == nil:
 		jobs = spread(ranks, nil, readPrompts(body, 1))
 		return jobs, abort
-	case isForPrefill(body): // The token of prefill is not the first token of the answer, so the jobs have no request.
+	case isForPrefill(body): // The prefill server's token is not the response's first token, so these jobs are not linked to the request.
 		jobs = spread(ranks, nil, readPrompts(body, 1))
 		r.notePrompt(jobs[0].engine, w.now)
 		r.atPrefill++
@@ -178,7 +183,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 	return jobs, abort
 }
 
-// openRequestWith returns the latest request whose topic is in a body, or nil.
+// openRequestWith returns the latest open request whose topic occurs in body, or nil.
 func (w *world) openRequestWith(body []byte) *request {
 	for number := len(w.requests); number > 0; number-- {
 		if r := w.requests[number]; r.result == nil && bytes.Contains(body, []byte(r.topic)) {

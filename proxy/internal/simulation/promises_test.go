@@ -8,15 +8,16 @@ import (
 )
 
 const (
-	// sharesMove is how long the data planes may take to divide the slots anew.
+	// rebalanceTime is how long the proxy Pods may take to redistribute the slots among themselves.
 	sharesMove = 5 * time.Second
-	// preferencePerByte is how long a request waits for the server that has its prompt: a second for each 4 KB.
+	// preferencePerByte is how long a request waits for the server that has cached its prompt: one second for each 4
+	// KB.
 	preferencePerByte = time.Second / 4000
 	// waitForHigher is how long a request with several sequences waits for slots that higher priorities occupy.
 	waitForHigher = 10 * time.Second
 )
 
-// promises are checked for each model after each step.
+// promises lists the invariants of queues and limits. The function run checks them for each model after each step.
 var promises = []struct {
 	name  string
 	check func(moment) error
@@ -28,11 +29,11 @@ var promises = []struct {
 	{"no request fails without a cause of its own", noRequestFailsWithoutCause},
 }
 
-// moment is what a check sees.
+// moment is the input of an invariant check: the state of one model and its surroundings at the current step.
 type moment struct {
 	*deployment
 	now time.Duration
-	// usedSlots is the metric of each data plane, by team.
+	// usedSlots is the number of used slots that each proxy Pod reports in its metrics, by team.
 	usedSlots [planes]map[string]int
 	scenario  *scenario
 	teams     []*deployment
@@ -62,7 +63,8 @@ func noSlotIsLost(m moment) error {
 	return nil
 }
 
-// noSlotIsGivenTwice matters because work that waits inside an engine is beyond the reach of priorities and of the reserve.
+// noSlotIsGivenTwice checks that a proxy Pod does not send an engine more sequences than it has slots, and that it
+// respects the reserve. Priorities and the reserve have no effect on work that waits inside an engine.
 func noSlotIsGivenTwice(m moment) error {
 	for _, j := range m.arrivals {
 		r := j.request
@@ -71,7 +73,7 @@ func noSlotIsGivenTwice(m moment) error {
 		if isOverfull && !movedByEjection.Applies(j.mayHaveMoved) && !startsBesideHigher.Applies(m.hasStartedBesideHigher(r.plane, j.engine)) {
 			return fmt.Errorf("with %v, its data plane has %d sequences on the %d slots of %s", r, held, m.Slots, j.engine.name)
 		}
-		healthy := m.withoutSilentEngines(m.healthyEngines(m.now), m.now) // The probe of an ejected engine has a slot of its own.
+		healthy := m.withoutSilentEngines(m.healthyEngines(m.now), m.now) // The probe of an ejected engine does not use a regular slot.
 		low := m.slotsHeld(func(other *request) bool { return other.plane == r.plane && isBelowReserve(other) }, healthy...)
 		if limit := m.unreserved(m.Engines); isBelowReserve(r) && low > limit {
 			return fmt.Errorf("with %v, its priority has %d sequences, but the reserve leaves it %d slots", r, low, limit)
@@ -80,9 +82,9 @@ func noSlotIsGivenTwice(m moment) error {
 	return nil
 }
 
-// hasStartedBesideHigher reports whether a request has just begun on fewer slots than it needs, as docs/queue.md allows so that
-// a trickle of higher priorities cannot starve it. It must have waited long, at least one slot must have been free, and higher
-// priorities must occupy all the others.
+// hasStartedBesideHigher reports whether a request has just started with fewer free slots than it needs. docs/queue.md
+// allows that, so that a trickle of higher priorities cannot starve the request. It must have waited for waitForHigher,
+// at least one slot must have been free, and higher priorities must occupy all the other slots.
 func (m moment) hasStartedBesideHigher(plane int, e *engine) bool {
 	return slices.ContainsFunc(m.arrivals, func(j *job) bool {
 		r := j.request
@@ -97,8 +99,8 @@ func (m moment) hasStartedBesideHigher(plane int, e *engine) bool {
 	})
 }
 
-// slotsHeld returns those of the selected requests. The choices of one prompt cannot be split, so they hold at most the slots
-// that they may use.
+// slotsHeld returns how many slots the selected requests occupy on the engines. The choices of one prompt cannot be
+// split, so they count as at most the slots that their priority may use.
 func (m *model) slotsHeld(selected func(*request) bool, engines ...*engine) (slots int) {
 	for _, e := range engines {
 		for _, j := range e.jobs {
@@ -127,7 +129,8 @@ func noEngineIdles(m moment) error {
 		if slotsMoveSlowly.Applies(!hasAllSlots) {
 			allowed += sharesMove
 		}
-		// While the other data plane needs less and less, some slots are always on their way. This one must then gain some.
+		// While the other proxy Pod's demand keeps falling, some slots are always in transit between the Pods. This Pod
+		// must then at least be gaining slots.
 		standsStill := func(c *census) bool {
 			return c.neglected[plane] != nil && c.placedBy(plane) >= m.latest().placedBy(plane) && !dueToOtherPlane.Applies(c.isOutranked(plane))
 		}
@@ -140,15 +143,16 @@ func noEngineIdles(m moment) error {
 	return nil
 }
 
-// isOutranked reports whether the free slot is due to a higher priority in the other data plane. noEngineIdles then judges that
-// data plane.
+// isOutranked reports whether a free slot is owed to a higher priority that waits in the other proxy Pod. noEngineIdles
+// then checks that Pod instead.
 func (c *census) isOutranked(plane int) bool {
 	return c.neglected[1-plane] != nil && slices.ContainsFunc(c.waiting, func(other *request) bool {
 		return other.plane != plane && other.Priority > c.neglected[plane].Priority
 	})
 }
 
-// preferenceTime returns how long a request may wait for the server with its prompt while another is free.
+// preferenceTime returns how long a request may wait for the server that has cached its prompt while another server is
+// free.
 func (m *model) preferenceTime() (longest time.Duration) {
 	if !m.PrefixAware || m.Engines == 1 {
 		return 0
@@ -166,13 +170,13 @@ func noLowerPriorityOvertakes(m moment) error {
 				continue
 			}
 			if probeOvertakes.Applies(len(m.withoutSilentEngines([]*engine{j.engine}, m.now)) == 0) {
-				continue // The probe of an ejected engine has a slot of its own.
+				continue // The probe of an ejected engine does not use a regular slot.
 			}
 			if collectsSlots.Applies(m.slotsToBegin(r) > 1 && m.Engines > 1) {
-				continue // It collects its slots on one engine, which need not be this one.
+				continue // The waiting request collects its slots on one engine, which may be another engine.
 			}
 			if prefersOtherServer.Applies(m.preferenceTime() > 0 && r.SystemBytes+r.PromptBytes > 0) {
-				continue // From outside, nobody can tell which server a request prefers.
+				continue // The simulation cannot observe which server a request prefers.
 			}
 			if m.wasKnownToWait(r, j.request.plane) {
 				return fmt.Errorf("%v got a slot of %s, while %v has waited since %v", j.request, j.engine.name, r, r.sent)
@@ -182,13 +186,15 @@ func noLowerPriorityOvertakes(m moment) error {
 	return nil
 }
 
-// wasKnownToWait reports whether a data plane had to know that a request lacks a slot. It knows its own requests at once. Of the
-// other data plane, it has to know the demand that has lasted for as long as shares take to move.
+// wasKnownToWait reports whether a proxy Pod must have known that a request was waiting for a slot. A Pod knows about
+// its own requests immediately. It must know about the other Pod's demand only after that demand has lasted for
+// rebalanceTime.
 func (m moment) wasKnownToWait(r *request, plane int) bool {
 	if r.plane == plane {
 		return len(m.history) > 1 && slices.Contains(m.history[len(m.history)-2].waiting, r)
 	}
-	// Each data plane finds out for itself that an engine works again. The first one counts on slots that the other still avoids.
+	// Each proxy Pod discovers separately that an engine works again. The first Pod to do so counts on slots that the
+	// other Pod still avoids.
 	isRecovering := func(e *engine) bool { return !e.isFrozen(m.now) && !e.isHealthy(m.now) }
 	if engineIsRecovering.Applies(slices.ContainsFunc(m.engines, isRecovering)) {
 		return false
@@ -226,7 +232,8 @@ func (m moment) explainsRefusal(r *request) bool {
 	return m.scenario.BodyBudget > 0 && m.holdsMost(r.plane, bodyBytes) || m.scenario.MaxConnections > 0 && m.holdsMost(r.plane, connections)
 }
 
-// holdsMost reports whether no other team has more of a pool of a data plane.
+// holdsMost reports whether this team uses at least as much of a proxy Pod's shared pool as every other team. size
+// returns one request's use of the pool.
 func (m moment) holdsMost(plane int, size func(*request) int) bool {
 	held := func(d *deployment) (sum int) {
 		for _, r := range d.requests {

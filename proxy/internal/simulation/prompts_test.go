@@ -9,24 +9,25 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// This file has what clients ask, and how an engine reads that.
+// This file builds the prompts that clients send, and parses them for the engines.
 
 const (
 	bytesPerToken = 4
 	// A photo takes far fewer tokens than text of its size.
 	photoBytes, photoTokens = 64 << 10, 600
-	// stopAfter begins a prompt whose answer ends before max_tokens, and is followed by a number of tokens.
+	// stopAfter, followed by a number, begins a prompt whose response ends after that many tokens instead of at
+	// max_tokens.
 	stopAfter = "stop after "
 )
 
 type object = map[string]any
 
-// text returns one that no other topic has.
+// text returns a prompt of about the given size that is unique to the topic.
 func text(topic string, bytes int) string {
 	return topic + " asks " + strings.Repeat("why ", bytes/bytesPerToken)
 }
 
-// listOfPrompts returns those of a completion.
+// listOfPrompts returns the prompts of a completion request with a prompt list.
 func (c *call) listOfPrompts() []string {
 	prompts := make([]string, c.Prompts)
 	for i := range prompts {
@@ -41,7 +42,7 @@ func (c *call) listOfPrompts() []string {
 	return prompts
 }
 
-// messages returns those of a chat.
+// messages returns the messages of a chat request.
 func (c *call) messages() (messages []object) {
 	if c.SystemBytes > 0 {
 		messages = append(messages, object{"role": "system", "content": text(c.Name, c.SystemBytes)})
@@ -56,9 +57,10 @@ func (c *call) messages() (messages []object) {
 	return messages
 }
 
-// prompt is what an engine knows of a sequence.
+// prompt is an engine's view of one sequence's input, and of how many tokens to generate for it.
 type prompt struct {
-	// prefixes has one for each message, and the whole prompt last.
+	// prefixes contains the hash and the length of the prompt up to the end of each message. The last entry covers the
+	// whole prompt.
 	prefixes     []prefix
 	answerTokens int
 }
@@ -72,7 +74,8 @@ func (p *prompt) tokens() int { return p.prefixes[len(p.prefixes)-1].tokens }
 
 var prefixSeed = maphash.MakeSeed()
 
-// readPrompts returns one for each sequence of a request. An answer has answerTokens, unless its prompt says otherwise.
+// readPrompts returns a prompt for each sequence of a request. Each sequence generates outputTokens tokens, unless its
+// prompt begins with stopAfter.
 func readPrompts(body map[string]gjson.Result, answerTokens int) (prompts []prompt) {
 	add := func(contents ...gjson.Result) {
 		p := readPrompt(body["cache_salt"].Str, contents, answerTokens)
@@ -95,7 +98,7 @@ func readPrompt(salt string, contents []gjson.Result, answerTokens int) prompt {
 	p, size := prompt{answerTokens: answerTokens}, 0
 	var hash maphash.Hash
 	hash.SetSeed(prefixSeed)
-	_, _ = hash.WriteString(salt) // It never fails.
+	_, _ = hash.WriteString(salt) // Writing to a hash never fails.
 	for _, content := range contents {
 		_, _ = hash.WriteString(content.Raw)
 		size += len(content.Str) / bytesPerToken

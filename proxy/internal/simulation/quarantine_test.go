@@ -8,15 +8,16 @@ import (
 	"time"
 )
 
-// This file disables the quarantine during a life. That is not an entry of features, because a crashing request then breaks most
-// promises on purpose.
+// This file tests scenarios in which the quarantine is disabled. That setting is not an entry of features, because a
+// crashing request is then expected to break most invariants.
 
-// period includes From, but not Until.
+// period is a time interval that includes From, but not Until.
 type period struct{ From, Until time.Duration }
 
 func (p period) contains(t time.Duration) bool { return p.From <= t && t < p.Until }
 
-// withQuarantineOff returns a life in which the policies of all models disable the quarantine for a period.
+// withQuarantineOff returns a copy of the test case in which the policies of all models disable the quarantine for a
+// period.
 func (l life) withQuarantineOff(off period) life {
 	l.features = append(slices.Clone(l.features), feature{"quarantine-off", func(s *setup, _ *rand.Rand) {
 		for _, m := range s.models {
@@ -58,7 +59,8 @@ func TestDisablingTheQuarantineClearsItInAllProxyPods(t *testing.T) {
 
 const isQuarantined, reachesEngine = "quarantined", "reaches an engine"
 
-// crasherOutcomes returns the outcomes of the crashing requests that a proxy Pod received in a period, without repetitions.
+// crasherOutcomes returns the outcomes of the crashing requests that a proxy Pod received in a period, without
+// consecutive duplicates.
 func (r *record) crasherOutcomes(plane int, in period) (outcomes []string) {
 	for try := range r.requests {
 		lines := r.world.log.lines[try.number]
@@ -73,7 +75,8 @@ func (r *record) crasherOutcomes(plane int, in period) (outcomes []string) {
 	return slices.Compact(outcomes)
 }
 
-// The parts of a list also depend on the quarantine for their trial, and must still be balanced without it.
+// TestLivesWithoutAQuarantine checks that the parts of a prompt list are still load-balanced without the quarantine, on
+// which they depend for their initial isolation.
 func TestLivesWithoutAQuarantine(t *testing.T) {
 	for _, name := range []string{"no trouble", "a flood", "a broken connection", "a new version that fails requests"} {
 		for _, names := range []string{"lists,two-data-planes", "queue,lists,prefill-decode,two-data-planes"} {

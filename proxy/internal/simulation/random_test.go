@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
-// busyTime is the part of a random scenario in which clients come and go, and engines freeze.
+// busyTime is the first part of a random scenario, in which clients start and stop, and engines freeze.
 const busyTime = 30 * time.Second
 
 var bothPlanes = []int{0, 1}
@@ -23,7 +23,8 @@ func TestRandomScenarios(t *testing.T) {
 	}
 }
 
-// TestScenariosThatHaveFailed has scenarios beyond the usual seeds in which a check or the product was once wrong.
+// TestScenariosThatHaveFailed contains regression cases that the default seeds do not cover. Each once revealed a bug
+// in the product or in a check.
 func TestScenariosThatHaveFailed(t *testing.T) {
 	for name, seed := range map[string]uint64{
 		"the trial of a list ends as its client gives up":    1000889,
@@ -38,7 +39,7 @@ func TestScenariosThatHaveFailed(t *testing.T) {
 
 func randomScenario(r *rand.Rand) *scenario {
 	m := randomModel(r)
-	// At the end, a flood must find all slots again, whatever has happened before.
+	// At the end, a flood must be able to use all slots again, whatever has happened before.
 	flood := &client{Name: "flood", Priority: 2, Planes: []int{r.IntN(planes)}, From: busyTime, Workers: m.Engines*m.Slots + 1, Tokens: 20}
 	for _, f := range m.Freezes {
 		flood.From = f.Until + recoveryTime - probeTime
@@ -46,7 +47,7 @@ func randomScenario(r *rand.Rand) *scenario {
 	m.Clients = append(m.Clients, flood)
 	s := &scenario{Duration: flood.From + probeTime + sharesMove + time.Second, FollowsEjections: true}
 
-	// The other team's model is slow or loads, and its requests can fill the memory for bodies.
+	// The other team's model is slow or still loading, and its requests can fill the memory for request bodies.
 	neighbour := &client{Name: "neighbour", Planes: bothPlanes, From: seconds(r, 0, 10), AtOnce: 40, Tokens: 100}
 	if oneIn(r, 3) {
 		s.BodyBudget, neighbour.PromptBytes = 4<<20, 250<<10
@@ -66,7 +67,7 @@ func randomModel(r *rand.Rand) *model {
 		from := seconds(r, 2, 12)
 		m.Freezes = []freeze{{Engine: r.IntN(m.Engines), From: from, Until: from + seconds(r, 3, 18)}}
 	}
-	// With all clients on one data plane, no share has to move, and so the checks are strictest.
+	// With all clients on one proxy Pod, no slots have to move between the Pods, so the checks are strictest.
 	placements := [][]int{{0}, {1}, bothPlanes}
 	if oneIn(r, 4) {
 		placements = placements[:1]

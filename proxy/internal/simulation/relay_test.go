@@ -9,20 +9,20 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/peerrelay"
 )
 
-// inboxSize is more than the messages that a data plane gets in one step.
+// inboxSize exceeds the number of messages that a proxy Pod receives in one step.
 const inboxSize = 1024
 
-// relayDelay is how long a message takes from one data plane to the others.
+// relayDelay is how long a message takes from one proxy Pod to the others.
 const relayDelay = 10 * time.Millisecond
 
-// relayHub passes the messages of each data plane on to the others, as the leader of the control plane does.
+// relayHub forwards each proxy Pod's messages to the other Pods, as the control plane's leader does.
 type relayHub struct {
 	mu      sync.Mutex
 	inboxes []chan peerrelay.Delivery
 }
 
 func (h *relayHub) serve(ctx context.Context, stream peerrelay.Stream) error {
-	if _, err := stream.Receive(); err != nil { // The first message names the data plane.
+	if _, err := stream.Receive(); err != nil { // The first message only identifies the proxy Pod.
 		return err
 	}
 	inbox := make(chan peerrelay.Delivery, inboxSize)
@@ -36,7 +36,7 @@ func (h *relayHub) serve(ctx context.Context, stream peerrelay.Stream) error {
 			case <-ctx.Done():
 				return
 			case d := <-inbox:
-				_ = stream.Deliver(d) // Receive reports the end of the stream.
+				_ = stream.Deliver(d) // If the stream has ended, Receive reports the error.
 			}
 		}
 	}()
@@ -57,7 +57,8 @@ func (h *relayHub) remove(inbox chan peerrelay.Delivery) {
 	h.deliver(nil, nil)
 }
 
-// deliver sends a message to all but its sender. Like the real relay, it drops what a data plane does not read.
+// deliver sends a message to all proxy Pods except its sender. Like the real relay, it drops the message for a Pod
+// whose inbox is full.
 func (h *relayHub) deliver(message []byte, sender chan peerrelay.Delivery) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -10,30 +10,33 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// These times are shorter than usual, so that a day of minutes has several changes of the replicas.
+// These times are shorter than on a real cluster, so that the replica count changes several times in a run of a few
+// minutes.
 const (
 	loadingTime    = 20 * time.Second
 	scaleDownDelay = 30 * time.Second
 )
 
-// replica is what Kubernetes knows of an engine.
+// replica is the Kubernetes state of an engine.
 type replica struct {
 	created time.Duration
-	// isRouted says that the data planes have it. One that is leaving has its GPU until it has finished its requests.
+	// isRouted is true if the proxy Pods may send new requests to the engine. isLeaving is true once the engine is
+	// being removed. It keeps its GPU until it has finished its requests.
 	isRouted, isLeaving bool
 }
 
-// replicas adds and removes the engines of a model, by the decisions of the real autoscaler.
+// replicas is the scaling state of a model. The real autoscaler decides when engines are added and removed.
 type replicas struct {
 	wanted, created int
 	memory          autoscale.History
-	// scaling has an entry for each second.
+	// scaling contains the autoscaler's state for each second of the run.
 	scaling []scaling
 }
 
 type scaling struct {
 	size demand.Size
-	// needed is what the load is taken to need at that moment, and withGPU are the engines that exist.
+	// needed is the number of replicas that the current load requires, and wanted is the autoscaler's decision. withGPU
+	// is the number of engines that exist.
 	needed, wanted, withGPU int
 }
 
@@ -41,7 +44,8 @@ func (d *deployment) routed() []*engine {
 	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return !e.isRouted })
 }
 
-// listed returns the engines that the data planes know.
+// listed returns the engines that appear in the proxy Pods' endpoints, which include draining engines if ListsDraining
+// is set.
 func (d *deployment) listed() []*engine {
 	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return !e.isRouted && (!e.isLeaving || !d.ListsDraining) })
 }
@@ -54,7 +58,7 @@ func (m *model) flag() demand.Size {
 	return demand.Size{Slots: m.StatedSlots, Origin: demand.VLLMFlag}
 }
 
-// autoscale does the work of the control plane for one second.
+// autoscale runs the real autoscaler as the control plane would, and records the result. It is called once per second.
 func (d *deployment) autoscale(total demand.Total) {
 	s := scaling{withGPU: len(d.engines)}
 	if d.MaxReplicas > 0 {
@@ -72,7 +76,8 @@ func (d *deployment) autoscale(total demand.Total) {
 	d.scaling = append(d.scaling, s)
 }
 
-// manage does the work of the manager for one second, and returns the engines to start.
+// manage simulates the manager: it advances the rollout, and adds or removes engines to reach the desired count. It is
+// called once per second, and returns the engines to start.
 func (d *deployment) manage(now time.Duration) (added []*engine) {
 	isOld := func(e *engine) bool { return e.created < d.Rollout && d.Rollout <= now }
 	loading := cmp.Or(d.LoadingTime, loadingTime)
@@ -82,7 +87,7 @@ func (d *deployment) manage(now time.Duration) (added []*engine) {
 	}
 	count, staying := d.wanted, d.staying()
 	if slices.ContainsFunc(staying, isOld) {
-		count++ // The rollout's maxSurge.
+		count++ // Add one replica for the rollout's maxSurge.
 	}
 	for _, e := range staying[min(count, len(staying)):] {
 		e.isLeaving = true

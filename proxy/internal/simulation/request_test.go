@@ -21,58 +21,65 @@ import (
 )
 
 const (
-	// numberHeader tells an engine which request it has got, since several can have the same body.
+	// numberHeader tells an engine which request it has received, because several requests can have the same body.
 	numberHeader = "X-Number"
-	// readSize is what a client reads at once, and a slow one in a step.
+	// readSize is how many bytes a client reads at once. A slow reader reads that many in each step.
 	readSize = 2 << 10
 )
 
-// request is one try of a call, on a connection of its own.
+// request is one attempt of a call, on its own connection. It also collects what the client and the engines observe
+// about the attempt, for the invariant checks.
 type request struct {
 	*call
 	number, plane, pod int
 	sent, closed       time.Duration
 	conn               net.Conn
-	// delivered is the number of its sequences that have reached an engine.
+	// delivered is the number of the request's sequences that have reached an engine.
 	delivered int
-	// jobs are what engines have got of it, apart from prefill.
+	// jobs contains the jobs that the engines have created for the request, except prefill jobs.
 	jobs []*job
-	// atPrefill is the number of calls that prefill servers have open for it.
+	// atPrefill is the number of the request's calls that are open on prefill servers.
 	atPrefill int
-	// paired is when the data plane last picked a pair for it. That is later than sent if another model failed the request first.
+	// paired is when the proxy last picked a prefill/decode pair for the request. That is later than sent if another
+	// model failed the request first.
 	paired time.Duration
-	// reached is when the first of them did, and firstToken when an engine has generated one for it, or 0.
+	// reached is when the request's first sequence reached an engine, and firstToken is when an engine generated its
+	// first token. Each is 0 until then.
 	reached, firstToken time.Duration
-	// engines have got some of its sequences. spread is when the second of them did.
+	// engines contains the engines that have received some of the request's sequences. spread is when a second engine
+	// first received any.
 	engines []*engine
 	spread  time.Duration
-	// promptAt is the first server that received the prompt, and promptArrived is the time of arrival.
+	// promptAt is the first server that received the prompt, and promptArrived is when the prompt arrived there.
 	promptAt      *engine
 	promptArrived time.Duration
-	// seenBy are the Pods that have got any of it, also for prefill.
+	// seenBy contains the Pods that have accepted any part of the request, including prefill Pods.
 	seenBy []*engine
-	// receipts has an entry for each call that a backend has received for it, even if the backend has rejected that call.
+	// receipts has an entry for each call that a backend has received for the request, even if the backend rejected
+	// that call.
 	receipts []receipt
 	bodySize int
 	told     told
-	// receivedTokens is how many tokens its client has read in the response.
+	// receivedTokens is how many tokens the client has read from the response.
 	receivedTokens int
-	// salts has an entry for each call that an engine or a provider has got for it.
+	// salts contains the cache_salt of each call that an engine or a provider has received for the request.
 	salts []sentSalt
-	// atBadVersion has the times at which it has come to an engine with a defect. metDefect says that it has failed there.
+	// atBadVersion contains the times at which the request reached an engine with a defect. metDefect is true if the
+	// request failed there.
 	atBadVersion []time.Duration
 	metDefect    bool
-	// metEngineError says that an engine has returned an error for it, because of a defect or an outage.
+	// metEngineError is true if an engine has returned an injected error for the request, for example because of a
+	// defect or an outage.
 	metEngineError bool
-	// actedOnBy are the engines that have started it, if it has side effects.
+	// actedOnBy contains the engines that have started the request, if it has side effects.
 	actedOnBy []*engine
-	// wasNotFound says that a fetch of its stored response has got status 404.
+	// wasNotFound is true if a fetch of the request's stored response has returned status 404.
 	wasNotFound bool
 	// result is nil while the request is open.
 	result *result
 }
 
-// told has the models that the parts of a response name.
+// reportedModels contains the model names that a response reports in its header, its trailer and its body.
 type told struct {
 	header, trailer string
 	body            []string
@@ -82,7 +89,7 @@ func (r *request) String() string {
 	return fmt.Sprintf("request %d (%s, priority %d, plane %d)", r.number, r.Name, r.Priority, r.plane)
 }
 
-// undelivered returns the number of its sequences that wait in the data plane.
+// undelivered returns the number of the request's sequences that still wait in the proxy Pod.
 func (r *request) undelivered() int {
 	if r.result != nil {
 		return 0
@@ -101,18 +108,18 @@ const (
 
 type result struct {
 	outcome outcome
-	// code is that of a refusal.
+	// code is the error code of a rejection, and detail describes a rejection or a broken response.
 	code, detail string
-	// retryAfter and isFinal are what a refusal tells an SDK about the next try.
+	// retryAfter and isFinal are what a rejection tells an SDK: when to retry, and whether not to retry at all.
 	retryAfter time.Duration
 	isFinal    bool
-	// flaws are those that the Parser has found.
+	// flaws contains the defects that the client's Parser has found in the response.
 	flaws []flaw
 }
 
 func (c *client) apiKey() string { return "sk-" + c.Name }
 
-// body returns the JSON of its requests.
+// body returns the JSON body of the call's requests.
 func (c *call) body() []byte {
 	fields := object{"model": c.way().name, "stream": c.Stream}
 	if c.Tenants > 0 {
@@ -134,7 +141,7 @@ func (c *call) body() []byte {
 	return must(json.Marshal(fields))
 }
 
-// addFieldsOfChoices adds those of a chat or a completion.
+// addFieldsOfChoices adds the request fields of the Chat Completions or Completions API.
 func (c *call) addFieldsOfChoices(fields object) {
 	fields["n"] = c.choices()
 	if !c.NoMaxTokens {
@@ -156,7 +163,7 @@ func (c *call) addFieldsOfChoices(fields object) {
 	}
 }
 
-// exchange sends the request and reads its answer.
+// exchange sends the request, reads the response, and returns the result.
 func (r *request) exchange() *result {
 	defer r.conn.Close()
 	in := patientReader{conn: r.conn, idleTimeout: r.IdleTimeout}
@@ -169,7 +176,7 @@ func (r *request) exchange() *result {
 	if r.UsesHTTP10 {
 		protocol = "HTTP/1.0"
 	}
-	// A refusal can come before the whole request is sent, so only the response counts.
+	// A rejection can arrive before the whole request is sent, so ignore write errors and rely on the response.
 	_, _ = fmt.Fprintf(r.conn, "POST %s %s\r\nHost: %s\r\n%s\r\nUser-Agent: %s\r\n%s: %d\r\nX-Request-Id: %d\r\n"+
 		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
 		r.api(), protocol, r.way().host, r.credentials(), userAgents[r.Parser], numberHeader, r.number, r.number, len(body), body)
@@ -195,7 +202,8 @@ func (r *request) readResponse(response *http.Response, in patientReader) *resul
 	return r.readAnswer(response.Body)
 }
 
-// patientReader gives up when nothing has come for idleTimeout, and at its deadline. Each can be zero.
+// patientReader reads from a connection, and times out after idleTimeout without data, or at the deadline. A zero value
+// disables either limit.
 type patientReader struct {
 	conn        net.Conn
 	idleTimeout time.Duration
@@ -243,7 +251,7 @@ func (r *request) readAnswer(body io.Reader) *result {
 			time.Sleep(step)
 		}
 	}
-	// A later part of a list can be refused after the stream has begun.
+	// A later part of a prompt list can be rejected after the stream has begun.
 	if i := bytes.Index(text.Bytes(), []byte(`{"error"`)); i >= 0 {
 		return refusal(text.Bytes()[i:])
 	}

@@ -11,10 +11,12 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// These tests count how often the rule for evidence errs, in whole rollouts with little traffic.
+// These tests run whole rollouts with little traffic, and count how often the rule that holds a rollout decides
+// wrongly.
 
-// rolloutWith returns four replicas with minReadySeconds: 60, at 4 requests a second. A tenth of these requests are the agent's.
-// The engines load quickly, which leaves the least time for evidence.
+// rolloutWith returns a model with a rollout of four replicas, minReadySeconds: 60, and 4 requests per second, after
+// applying change. The agent client sends a tenth of the requests. The engines load quickly, which leaves the least
+// time to collect evidence against the new version.
 func rolloutWith(change func(m *model, agent *client)) *model {
 	m := &model{
 		Team: "a", Engines: 4, Slots: 32, StatedSlots: 32, NoQueue: true, PrefixAware: true, PromptsTakeTime: true, StreamInterval: 20,
@@ -28,7 +30,7 @@ func rolloutWith(change func(m *model, agent *client)) *model {
 	return m
 }
 
-// rollOut runs until the rollout is held, or has replaced all old replicas.
+// rollOut runs a simulation until the model's rollout is held, or has replaced all old replicas.
 func rollOut(t *testing.T, m *model, seed uint64) *world {
 	return simulate(t, &scenario{Duration: time.Hour, Models: []*model{m}, SharesPrompts: true}, seed, func(t *testing.T, w *world) {
 		for d := w.deployments[0]; !d.isHeld(w.now) && len(d.oldEngines()) > 0; w.generate() {
@@ -41,7 +43,8 @@ func rollOut(t *testing.T, m *model, seed uint64) *world {
 	})
 }
 
-// rolloutsToRun leaves the hundred to make test-all.
+// rolloutsToRun returns the number of seeds for each rollout test. It is 100 if all test variants run without the race
+// detector, as in make test-all, and 2 otherwise.
 func rolloutsToRun() uint64 {
 	if gangwaytesting.AllVariants() && !hasRaceDetector {
 		return 100
@@ -88,8 +91,9 @@ func TestABadVersionIsHeldWithThreeOldReplicas(t *testing.T) {
 	}
 }
 
-// The cached prefix keeps the agent on old Pods, and refusals do not make the balancer avoid a Pod. Without retests, only a fifth
-// of the agent's requests would reach the new Pod.
+// TestAKindOfRequestThatHasFailedIsRetested checks that the proxy sends more requests of a kind that has failed to the
+// new Pod. The cached prefix keeps the agent on old Pods, and rejections do not make the balancer avoid a Pod. Without
+// these retests, only a fifth of the agent's requests would reach the new Pod.
 func TestAKindOfRequestThatHasFailedIsRetested(t *testing.T) {
 	for _, status := range []int{http.StatusInternalServerError, http.StatusBadRequest} {
 		w := rollOut(t, rolloutWith(func(m *model, agent *client) {

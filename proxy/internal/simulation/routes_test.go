@@ -15,16 +15,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// This file has the ways by which a request can reach a model, and their routes.
+// This file defines the hosts and names by which a request can reach a model, and builds their routes.
 
 const (
-	// A user's own route has the provider in reserve behind the model.
+	// ownRoute and ownHost are the name and the host of a user-defined route, which has the provider as a fallback
+	// behind the model.
 	ownRoute, ownHost = "with-fallback", "own.example.com"
 	// providerName is the name of the AIService, and the name under which models can fall back to it.
 	providerName = "provider"
 )
 
-// way is where a call goes, and the name that it asks for.
+// callTarget is the host to which a call is sent, and the model name that it asks for.
 type way struct{ host, name string }
 
 func (m *model) host() string {
@@ -34,7 +35,8 @@ func (m *model) host() string {
 	return m.Team + ".example.com"
 }
 
-// ways returns those among which the calls of the model's clients are divided evenly.
+// targets returns the targets among which the calls of the model's clients are divided evenly. A target that is listed
+// twice gets twice as many calls.
 func (m *model) ways() []way {
 	usual := way{m.host(), cmp.Or(m.Alias, m.name())}
 	var ways []way
@@ -50,13 +52,13 @@ func (m *model) ways() []way {
 	return ways
 }
 
-// way is the same for all calls of a conversation.
+// target returns the host and the model name that the call uses. They are the same for all calls of a conversation.
 func (c *call) way() way {
 	ways := c.deployment.ways()
 	return cmp.Or(c.Way, ways[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(ways))])
 }
 
-// ownWay returns a way that leads to no other model while this model works.
+// ownTarget returns a host and a name that lead only to this model, as long as the model works.
 func (m *model) ownWay() way {
 	if m.SharesHost {
 		return way{m.host(), m.name()}
@@ -64,7 +66,7 @@ func (m *model) ownWay() way {
 	return m.ways()[0]
 }
 
-// addRoutes adds the routes of a model, with the filters that only they use.
+// addRoutes adds a model's routes to the configuration, with the filters that only those routes use.
 func (m *model) addRoutes(s *ir.Snapshot) {
 	filters := []ir.FilterRef{{Name: tokenpolicy.Filter, Policy: m.policyName("clients")}}
 	for _, f := range m.isolationFilters() {
@@ -96,7 +98,7 @@ func (m *model) addRoutes(s *ir.Snapshot) {
 	}
 }
 
-// newRoute returns a route for the requests that ask for a name, or for all requests if askedFor is empty.
+// newRoute returns a route that matches the requests for the model name askedFor, or all requests if askedFor is empty.
 func newRoute(name, backend string, filters []ir.FilterRef, askedFor string, rules routerules.Rules) *ir.Route {
 	route := &ir.Route{
 		Name:     name,
@@ -132,7 +134,8 @@ func (m *model) addProvider(s *ir.Snapshot) {
 	s.Backends = append(s.Backends, ir.Backend{Name: name, Protocol: ir.HTTP1, Model: true, Filter: provider.ID()})
 }
 
-// privatePolicy returns the filters of a TokenPolicy with the AllowedClients, or nil.
+// privatePolicy returns the filters of a TokenPolicy that admits only the model's AllowedClients, or nil if the model
+// is not private.
 func (m *model) privatePolicy() []ir.Filter {
 	if m.AllowedClients == nil {
 		return nil

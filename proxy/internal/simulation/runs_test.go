@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// runs are those of one scenario with different seeds, after their end.
+// runs contains the finished runs of one scenario with different seeds.
 type runs []*world
 
 func (all runs) calls(yield func(*world, *call) bool) {
@@ -22,8 +22,8 @@ func (all runs) calls(yield func(*world, *call) bool) {
 	}
 }
 
-// waits returns by client how long the calls from some time on have waited for their first token. One that has never got it
-// has waited until it ended. Calls that a person stops are left out.
+// waits returns, by client, the time to first token of each call that began at or after since. If a call never got a
+// token, its duration counts instead. Calls that a user cancels are excluded.
 func (all runs) waits(since time.Duration) map[string][]time.Duration {
 	waits := map[string][]time.Duration{}
 	for _, c := range all.calls {
@@ -38,7 +38,7 @@ func percentile95(times []time.Duration) time.Duration {
 	return slices.Sorted(slices.Values(times))[len(times)*95/100]
 }
 
-// meanDuration returns the seconds that an answered call has taken.
+// meanDuration returns the mean duration of the successful calls, in seconds.
 func (all runs) meanDuration() float64 {
 	var sum, count float64
 	for _, c := range all.calls {
@@ -52,7 +52,8 @@ func (all runs) meanDuration() float64 {
 	return sum / count
 }
 
-// failures describes the calls that have failed for another reason than a person, a broken engine or the end of the day.
+// failures describes the calls that have failed, unless the cause was a user's cancellation, a broken engine or the end
+// of the run.
 func (all runs) failures() (failed []string) {
 	for w, c := range all.calls {
 		result := c.last.result
@@ -65,7 +66,7 @@ func (all runs) failures() (failed []string) {
 	return failed
 }
 
-// mean returns that of a number over the seconds between two times.
+// mean returns the mean of a value from the autoscaler's history, over all runs and all seconds between from and until.
 func (all runs) mean(from, until time.Duration, of func(scaling) int) float64 {
 	sum, count := 0, 0
 	for _, w := range all {
@@ -76,8 +77,9 @@ func (all runs) mean(from, until time.Duration, of func(scaling) int) float64 {
 	return float64(sum) / float64(count)
 }
 
-// firstOvertaken returns a request that was sent from some time on, and has reached an engine after a later one of the same
-// client and data plane. It returns nil if there is none, and if requests may wait for the server with their prompt.
+// firstOvertaken returns a request that was sent at or after since, and reached an engine after a later request of the
+// same client and proxy Pod. It returns nil if there is none. It also returns nil with prefix-aware load balancing,
+// where a request may wait for the server that has cached its prompt.
 func (w *world) firstOvertaken(since time.Duration) *request {
 	if w.Models[0].PrefixAware {
 		return nil

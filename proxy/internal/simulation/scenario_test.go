@@ -6,83 +6,100 @@ import (
 )
 
 const (
-	// step is the time in which an engine generates one token for each sequence that it runs.
+	// step is the simulation's unit of time. In one step, an engine without prompts to process generates one token for
+	// each running sequence.
 	step = 100 * time.Millisecond
-	// planes is the number of data planes, as in a Gateway without parameters.
+	// planes is the number of proxy Pods, as in a Gateway without parameters.
 	planes = 2
 
-	// These are the defaults of the API.
+	// These constants repeat the defaults of Gangway's API.
 	defaultMaxWaiting    = 2000
 	defaultQueueTimeout  = 5 * time.Minute
 	reservedForPriority  = 1
 	reservedOutputTokens = 4096
 )
 
-// scenario says what happens in one run. All times count from its start.
+// scenario describes one run: the models, their clients, their failures, and the settings of the proxy Pods. All times
+// are relative to the start of the run.
 type scenario struct {
-	// FollowsEjections lets the checks read the ejections in the logs of the data planes.
+	// FollowsEjections makes the simulation read server ejections from the proxy Pods' logs, so that the checks can
+	// allow for them.
 	FollowsEjections bool
 	// Duration is how long the clients send requests.
 	Duration time.Duration
-	// BodyBudget and MaxConnections are the sizes of the pools that the teams share in each data plane. 0: the default.
+	// BodyBudget and MaxConnections are the sizes of the pools of request body memory and connections that the teams
+	// share in each proxy Pod. Zero selects the default.
 	BodyBudget     int64
 	MaxConnections int
 	Models         []*model
-	// WithoutRules turns off the rules that adapt to trouble: the measured size, newest first, the quarantine, and the ejection
-	// of servers for which requests can be to blame.
+	// WithoutRules turns off the adaptive rules, which react to failures and overload: measuring a server's capacity,
+	// serving the newest request first, the quarantine, and ejecting servers for failures that requests may have
+	// caused.
 	WithoutRules bool
-	// SharesPrompts lets the data planes tell each other of their picks. KeepsUsage turns on the access log and the ledger.
+	// SharesPrompts lets the proxy Pods tell each other which servers they have picked. KeepsUsage turns on the access
+	// log and usage tracking.
 	SharesPrompts, KeepsUsage bool
 	auditSettings
 }
 
-// model is the model of a team, with its policies and its clients.
+// model describes one of a team's models, with its engines, its policies, its failures and its clients.
 type model struct {
 	Team string
-	// Name is for the further models of a team, which have the TokenPolicy and the clients of its first model.
+	// Name is empty for a team's first model. The team's other models have a name, and use the TokenPolicy and the
+	// clients of the first model.
 	Name string
 	// IsNeighbor gives a named model its own host, TokenPolicy and clients. It shares only the proxy Pods with the others.
 	IsNeighbor bool
-	// Engines is 0 for a model that has scaled to zero, and is still loading at the end.
+	// Engines is the initial number of replicas, and Slots is how many sequences each engine can run at once. Engines
+	// is 0 for a model that has scaled to zero, and is still loading when the run ends.
 	Engines, Slots int
 	Freezes        []freeze
-	// Ranks is the number of data-parallel ranks of an engine, each with its own Slots. PrefillDecode adds a prefill Pod to each.
+	// Ranks is the number of data-parallel ranks of each engine, each with its own Slots. PrefillDecode adds a prefill
+	// Pod to each engine.
 	Ranks         int
 	PrefillDecode bool
-	// Sleeps lets the model begin without engines, until a request wakes it. LoadingTime replaces that of the simulation.
+	// ScalesFromZero makes the model begin without engines, until a request activates it. LoadingTime overrides the
+	// simulation's loadingTime.
 	Sleeps      bool
 	LoadingTime time.Duration
-	// IsStopped says that no request wakes a model without Engines.
+	// IsStopped is true if requests do not activate a model whose Engines is 0.
 	IsStopped bool
-	// ListsDraining keeps an engine that leaves among the endpoints, until it has finished its requests.
+	// ListsDraining keeps an engine that is being removed in the endpoints, marked as draining, until it has finished
+	// its requests.
 	ListsDraining bool
 
-	// StatedSlots is the flag of engines whose caches hold only Slots. With it, the queue has no requestsPerServer.
+	// StatedSlots is the concurrency limit in the engines' flags, while their KV caches hold only Slots sequences. If
+	// it is set, the queue follows the engines' capacity instead of a fixed requestsPerServer.
 	StatedSlots int
-	// CacheTokens limits the prompts and answers that an engine runs at once. Default: only Slots do.
+	// CacheTokens limits the total prompt and output tokens of the sequences that an engine runs at once. If it is 0,
+	// only Slots limits them.
 	CacheTokens     int
 	PromptsTakeTime bool
-	// Faster is how many times as many tokens of prompts its engines read in a pass. Default: 1.
+	// Faster multiplies the number of prompt tokens that the engines process per pass and per step. The default is 1.
 	Faster int
-	// StreamInterval is how many tokens an event has, as with vLLM's flag. Fewer events make a long scenario quick.
+	// StreamInterval is the number of tokens per event, like vLLM's --stream-interval. Fewer events make a long
+	// scenario run faster.
 	StreamInterval int
 
-	// MaxReplicas gives the model an autoscaler, with Engines as its minimum. It needs StatedSlots.
+	// MaxReplicas enables the autoscaler, with Engines as the minimum. It requires StatedSlots.
 	MaxReplicas int
-	// ScaleDownDelay replaces the short one of the simulation.
+	// ScaleDownDelay overrides the simulation's short scaleDownDelay.
 	ScaleDownDelay time.Duration
-	// OldSize is the measured size that a third data plane, of 0.4.0 and without requests, goes on reporting.
+	// OldSize is the measured server capacity that a third proxy Pod continues to report. That Pod runs version 0.4.0,
+	// and receives no requests.
 	OldSize int
-	// These troubles come at the given times. Rollout replaces all engines, and a restart of the mesh resets their connections.
+	// These failures occur at the given times. LosesNode takes down the first engine's node, Rollout replaces all
+	// engines, and each of MeshRestarts resets their connections, as a service mesh restart does.
 	LosesNode, Rollout time.Duration
 	MeshRestarts       []time.Duration
 	Outage             outage
 	WorkerLoss         workerLoss
-	// MinReady, HoldsOnAllErrors and the Defect of the new version are for the Rollout.
+	// MinReady and HoldsOnAllErrors configure the Rollout, and Defect describes how its new version fails.
 	MinReady         time.Duration
 	HoldsOnAllErrors bool
 	Defect           defect
-	// FlakyShare of the requests fail at random, at any engine. With FlakyClient, only that client's requests do.
+	// FlakyShare is the fraction of requests that fail at random on any engine. If FlakyClient is set, only that
+	// client's requests fail.
 	FlakyShare  float64
 	FlakyClient string
 
@@ -96,32 +113,35 @@ type model struct {
 	KeepAlive         time.Duration
 	// QuarantineOff is the period in which the BackendLBPolicy disables the quarantine.
 	QuarantineOff period
-	// Alias is the name that the clients ask for. Fallback adds a route with a provider in reserve.
+	// Alias, if it is set, is the model name that the clients ask for. Fallback adds a route that falls back to an
+	// external provider.
 	Alias    string
 	Fallback bool
-	// SharesHost says that the team has several models. Some calls then ask for FormerName, if it is set.
+	// SharesHost is true if the team has several models on one host. Some calls then ask for the model FormerName, if
+	// it is set.
 	SharesHost bool
 	FormerName string
-	// Weight is gatewayRef.weight if the model SharesAlias. FallsBackTo is gatewayRef.fallback.
+	// SharesAlias is true if several models share the Alias, and Weight is then gatewayRef.weight. FallsBackTo is
+	// gatewayRef.fallback.
 	SharesAlias bool
 	Weight      int32
 	FallsBackTo string
-	// PricesCache gives cached tokens a price of their own, and lets the engines report them.
+	// PricesCache gives cached tokens their own price, and makes the engines report them.
 	PricesCache bool
-	// HasUsers gives each call of its clients one of the senders.
+	// HasUsers makes each call identify an end user in one of the ways that senders lists.
 	HasUsers bool
-	// CacheIsolation is empty, or the field of its TokenPolicy.
+	// CacheIsolation is the value of cacheIsolation in the model's TokenPolicy, or empty.
 	CacheIsolation string
 
-	// TokensPerMinute is the limit of each client, or with SharedLimit that of all together.
+	// TokensPerMinute is the rate limit of each client, or of all clients together if SharedLimit is set.
 	TokensPerMinute int
 	SharedLimit     bool
-	// WaitOnLimit is onLimit: queue. LimitSeconds replaces its queueSeconds.
+	// WaitOnLimit sets onLimit: queue. LimitSeconds overrides the default of 60 for its queueSeconds.
 	WaitOnLimit  bool
 	LimitSeconds int32
 
 	Clients []*client
-	// AllowedClients makes the model private.
+	// AllowedClients makes the model private to the listed clients, unless it is nil.
 	AllowedClients []string
 }
 
@@ -131,15 +151,16 @@ func (m *model) maxWaiting() int { return cmp.Or(m.MaxWaiting, defaultMaxWaiting
 
 func (m *model) queueTimeout() time.Duration { return cmp.Or(m.QueueTimeout, defaultQueueTimeout) }
 
-// freeze is a time in which an engine accepts requests, and generates nothing.
+// freeze is a period in which an engine accepts requests, but generates nothing.
 type freeze struct {
 	Engine int
-	// OfPrefill freezes the prefill Pod of that engine, if it has one. Of several ranks, only the first freezes.
+	// OfPrefill freezes the engine's prefill Pod instead, if it has one. If a Pod has several ranks, only the first
+	// rank freezes.
 	OfPrefill   bool
 	From, Until time.Duration
 }
 
-// outage is a time in which no engine of a model answers. Until is 0 while the outage has no end.
+// outage is a period in which none of a model's engines serves requests. Until is 0 while the outage has no end.
 type outage struct {
 	Kind        outageKind
 	From, Until time.Duration
@@ -153,74 +174,85 @@ func (o outage) isAt(now time.Duration) bool {
 	return o.Kind != "" && o.From <= now && (o.Until == 0 || now < o.Until)
 }
 
-// client is a program that calls a model. Clients with the same name have the same API key.
+// client describes a program that calls a model: when it calls, what it sends, and how it reads responses. Clients with
+// the same name have the same API key.
 type client struct {
 	Name            string
 	Priority        int
 	MaxOpenRequests int
-	// BudgetTokens is its budget for the day, and UserBudgetTokens the budget of each of its users. Both need KeepsUsage.
+	// BudgetTokens is the client's daily budget, and UserBudgetTokens is the daily budget of each of its users. Both
+	// require KeepsUsage.
 	BudgetTokens, UserBudgetTokens int
-	// Planes are the data planes that its connections reach. Default: the first.
+	// Planes lists the proxy Pods that the client connects to, by index. The default is the first Pod.
 	Planes []int
-	// Way replaces the ways of its model.
+	// Target overrides the host and the model name that the client would get from its model's targets.
 	Way way
 
-	// From and Until limit when it begins calls. Default: the whole scenario.
+	// From and Until limit when the client begins calls. The default is the whole scenario.
 	From, Until time.Duration
-	// It begins AtOnce calls at the start, or PerSecond calls whatever happens, or has Workers that make one after the other.
+	// The client begins AtOnce calls when it starts, or runs Workers that each make one call after another, or begins
+	// PerSecond calls each second regardless of the responses.
 	AtOnce, Workers int
 	PerSecond       float64
-	// AtRandom makes PerSecond a mean, as with independent people.
+	// AtRandom makes calls arrive at random with a mean rate of PerSecond, as calls from independent users do.
 	AtRandom bool
 
-	// API is that of chats by default. Prompts is the length of the list in a completion. Choices is n.
+	// API defaults to Chat Completions. Prompts is the length of the prompt list in a completion request, and Choices
+	// is the request's n.
 	API              apiPath
 	Prompts, Choices int
-	// Forms replace these three. Each call takes one form at random.
+	// Forms overrides API, Prompts, Choices and SideEffect. Each call picks one form at random.
 	Forms       []form
 	PromptBytes int
-	// HasDistinctPrompts keeps the prompts of a list from finding each other in a cache.
+	// HasDistinctPrompts makes the prompts of a list differ, so that they do not share a prefix cache entry.
 	HasDistinctPrompts bool
-	// A chat has a system prompt of SystemBytes, and a conversation grows by PromptBytes in each of its Turns.
+	// SystemBytes is the size of a chat's system prompt. Turns is the number of calls in a conversation, which grows by
+	// PromptBytes with each call.
 	SystemBytes, Turns int
-	// PopularShare of the calls have the same body. Each call is for one of Tenants, which have their own cache_salt.
+	// PopularShare is the fraction of calls that all have the same body. Tenants is the number of tenants, each with
+	// its own cache_salt, over which the calls are spread.
 	PopularShare float64
 	Tenants      int
 	SendsPhoto   bool
 	UsesTools    bool
-	// SideEffect is empty, or a key of sideEffects.
+	// SideEffect is the request field that gives a Responses request side effects. It is a key of sideEffects, or
+	// empty.
 	SideEffect string
-	// RepeatsItself makes each of the Workers ask the same again and again.
+	// RepeatsItself makes each of the Workers send the same prompt again and again.
 	RepeatsItself  bool
 	CrashesEngines bool
-	// IsRefusedByEngines gives its requests status 400 at each engine, as a filter for content does.
+	// IsRefusedByEngines makes every engine reject the client's requests with status 400, as a content filter does.
 	IsRefusedByEngines bool
-	// An answer has Tokens tokens, and at random up to ExtraTokens more.
+	// A response has Tokens tokens, plus a random number of up to ExtraTokens.
 	Tokens, ExtraTokens int
-	// MedianTokens gives the answers to a list log-normal lengths, up to Tokens.
+	// MedianTokens gives the completions of a prompt list log-normal lengths with this median, capped at Tokens.
 	MedianTokens int
 	NoMaxTokens  bool
 	Stream       bool
-	// ReadsSlowly asks for large events, and reads them more slowly than the engine sends them.
+	// ReadsSlowly makes the client ask for large events, and read them more slowly than the engine sends them.
 	ReadsSlowly  bool
 	AsksForUsage bool
-	// InBackground creates each response in the background, and fetches it until it has got it twice.
+	// InBackground makes the client create background responses. It polls each response until it is completed, and then
+	// fetches it once more.
 	InBackground bool
-	// Parser makes it as strict as the software of real clients. UsesHTTP10 is what nginx does by default.
+	// Parser makes the client parse and validate responses as real client software does. UsesHTTP10 makes it use
+	// HTTP/1.0, as nginx does by default.
 	Parser     parser
 	UsesHTTP10 bool
 
-	// Timeout is when it gives up a request. Default: never.
+	// Timeout is how long the client waits before it gives up on a request. Zero means no timeout.
 	Timeout time.Duration
-	// IdleTimeout is how long it waits for the next byte. It then retries as OpenAI's SDKs do, and obeys the same headers.
+	// IdleTimeout is how long the client waits for the next byte. If it is set, the client also retries as OpenAI's
+	// SDKs do, and obeys the same response headers.
 	IdleTimeout time.Duration
 	Retries     int
-	// StopShare of the calls are stopped by a person, at a random time up to StopWithin. They are not retried.
+	// StopShare is the fraction of calls that a user cancels, after a random time of up to StopWithin. These calls are
+	// not retried.
 	StopShare  float64
 	StopWithin time.Duration
 }
 
-// form is a kind of request.
+// form is a kind of request that a client can send. Its fields override the client's fields of the same names.
 type form struct {
 	API              apiPath
 	Prompts, Choices int

@@ -13,10 +13,11 @@ var (
 	soak      = flag.Duration("soak", 0, "how long the tests with seeds run at least, in total")
 )
 
-// The tests with seeds divide the time of a soak in these fractions.
+// These are the fractions of the -soak duration that each seeded test gets.
 const soakOfLives, soakOfScenarios, soakOfEachRollout = 0.6, 0.19, 0.03
 
-// seedsFor returns the seeds of a test that has so many with and without -short, and that gets a fraction of a soak.
+// seedsFor returns the seeds for a test. short and full are the numbers of seeds with and without -short, unless -seeds
+// overrides them. It yields further seeds until the test's fraction of the -soak duration has passed.
 func seedsFor(short, full uint64, fractionOfSoak float64) iter.Seq[uint64] {
 	count, began := full, time.Now()
 	if testing.Short() {

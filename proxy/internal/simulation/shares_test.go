@@ -8,9 +8,9 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// In these tests, slots are the limit.
+// In these tests, the engines are limited by their slots, and not by prefill.
 
-// flooder is a job with short prompts, whose answers take 3 seconds in the mean.
+// flooder returns a batch job with short prompts, whose responses take 3 seconds on average.
 func flooder(name string, workers int, planes ...int) *client {
 	return &client{Name: name, Planes: planes, Workers: workers, Tokens: 2, ExtraTokens: 60}
 }
@@ -45,7 +45,8 @@ func TestAFewRequestsOfOneDataPlaneLeaveTheOtherSlotsToAFlood(t *testing.T) {
 	}
 }
 
-// With 3 times as many requests of a job as slots, a request without a queue waits for little more than two rounds of answers.
+// TestAChatPassesAFloodOnTwoDataPlanes compares a chat's wait with and without a queue. The job has three times as many
+// requests as there are slots, so without a queue, a request waits for little more than two rounds of responses.
 func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 	for _, tc := range []struct {
 		planes   []int
@@ -54,7 +55,8 @@ func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 	}{
 		{[]int{0}, 0, 0.12},
 		{bothPlanes, 1, 0.12},
-		// With the priority of the flood, the chat waits for one of the slots of its own data plane, which has half of them.
+		// With the same priority as the flood, the chat waits for a slot of its own proxy Pod, which has only half of
+		// the slots.
 		{bothPlanes, 0, 0.18},
 	} {
 		t.Run(fmt.Sprintf("flood in %v, priority %d", tc.planes, tc.priority), func(t *testing.T) {
@@ -74,7 +76,8 @@ func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 	}
 }
 
-// With 6 slots the engines are overloaded, and with 12 they have room.
+// TestTheQueueKeepsCachesAndServersBusy compares cache hits and throughput with and without a queue. With 6 slots the
+// engines are overloaded, and with 12 they have spare capacity.
 func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 	for slots, conversations := range map[int]int{6: 72, 12: 36} {
 		for _, planes := range [][]int{{0}, bothPlanes} {
@@ -88,7 +91,8 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 					m.StatedSlots = 0
 					return m
 				}}
-				// The order of events alone moves the hits of one day by up to 4%, so the mean of several days is judged.
+				// The order of events alone changes one run's cache hits by up to 4%, so the test checks the mean of
+				// several runs.
 				const leastSeeds = 3
 				var hits, tokens float64
 				for seed := uint64(1); seed <= max(leastSeeds, *runsOfADay); seed++ {

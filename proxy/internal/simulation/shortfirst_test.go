@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Documents keep the engines busy with prefill, while another client sends short chats.
+// TestShortPromptsFirst keeps the engines busy with the prefill of long documents, while another client sends short
+// chats.
 func TestShortPromptsFirst(t *testing.T) {
 	for name, change := range map[string]func(*model, *client){
 		"chat completions":   func(*model, *client) {},

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// Each of these tests is a situation in which two features meet. All promises are checked in them too.
+// Each of these tests is a handwritten situation in which two features interact. The invariants in promises_test.go are
+// checked in them too.
 
 func runModel(t *testing.T, duration time.Duration, m *model) *world {
 	t.Helper()
@@ -13,7 +14,7 @@ func runModel(t *testing.T, duration time.Duration, m *model) *world {
 	return run(t, &scenario{Duration: duration, Models: []*model{m}}, 1)
 }
 
-// callsOf returns all calls of a client.
+// callsOf returns all calls of a client, and fails the test if there are none.
 func (w *world) callsOf(t *testing.T, c *client) []*call {
 	t.Helper()
 	for _, caller := range w.callers {
@@ -25,7 +26,7 @@ func (w *world) callsOf(t *testing.T, c *client) []*call {
 	return nil
 }
 
-// expectAnswers checks that a share of the calls of a client is answered within some time.
+// expectResponses checks that at least the given fraction of a client's calls succeed within the given time.
 func (w *world) expectAnswers(t *testing.T, c *client, share float64, within time.Duration) {
 	t.Helper()
 	calls, inTime := w.callsOf(t, c), 0
@@ -40,7 +41,7 @@ func (w *world) expectAnswers(t *testing.T, c *client, share float64, within tim
 	}
 }
 
-// onEachPlacement runs a test with clients that reach one data plane, and with clients that reach both.
+// onEachPlacement runs a test twice: with clients that connect to one proxy Pod, and with clients that connect to both.
 func onEachPlacement(t *testing.T, test func(t *testing.T, planes []int)) {
 	t.Run("one data plane", func(t *testing.T) { test(t, []int{0}) })
 	t.Run("two data planes", func(t *testing.T) { test(t, bothPlanes) })
@@ -129,7 +130,7 @@ func TestOverloadEndsWithItsBurst(t *testing.T) {
 		phase := func(perSecond float64, from, until time.Duration) *client {
 			return &client{Name: "app", Planes: planes, PerSecond: perSecond, From: from, Until: until, Tokens: 10, Timeout: timeout, Retries: 2}
 		}
-		// The engine can answer 8 calls a second.
+		// The engine can serve 8 calls per second.
 		after := phase(6, burstEnds+timeout, burstEnds+timeout+10*time.Second)
 		w := runModel(t, 45*time.Second, &model{Engines: 1, Slots: 8, Clients: []*client{
 			phase(6, 0, burstBegins), phase(16, burstBegins, burstEnds), phase(6, burstEnds, after.From), after, phase(6, after.Until, 0),

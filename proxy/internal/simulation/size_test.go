@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// The flood fits into the stated slots, so without a measured size the chat would wait behind all of it, for 12 seconds.
+// TestEnginesWithFullCachesStayFairAndBusy uses a flood that fits into the slots that the engines' flags state. Without
+// the measured capacity, the chat would wait behind the whole flood, for 12 seconds.
 func TestEnginesWithFullCachesStayFairAndBusy(t *testing.T) {
 	onEachPlacement(t, func(t *testing.T, planes []int) {
 		flood := &client{Name: "flood", Priority: 1, Planes: planes, Workers: 100, Tokens: 15, ExtraTokens: 10}
@@ -24,7 +25,8 @@ func TestEnginesWithFullCachesStayFairAndBusy(t *testing.T) {
 	})
 }
 
-// scale runs a model with an autoscaler, and returns its history.
+// scale runs a model with an autoscaler, and returns the autoscaler's state for each second. It skips the test with
+// -short.
 func scale(t *testing.T, duration time.Duration, m *model) []scaling {
 	t.Helper()
 	if testing.Short() {
@@ -33,7 +35,8 @@ func scale(t *testing.T, duration time.Duration, m *model) []scaling {
 	return runDay(t, &scenario{Duration: duration, Models: []*model{m}}, 1).deployments[0].scaling
 }
 
-// These jobs fill an engine long before its stated size. Once they have their replicas, nothing waits in the engines any more.
+// TestTheSizeOfAJobHoldsWhileItRuns uses batch jobs that saturate an engine long before its stated capacity. The
+// measured capacity must persist, although nothing waits in the engines once the jobs have enough replicas.
 func TestTheSizeOfAJobHoldsWhileItRuns(t *testing.T) {
 	const duration, settled = 4 * time.Minute, 30
 	for name, tc := range map[string]struct {
@@ -65,8 +68,9 @@ func TestTheSizeOfAJobHoldsWhileItRuns(t *testing.T) {
 	}
 }
 
-// Independent clients have few requests open once the replicas keep up, so only the peaks within the delay hold those. The delay
-// is the default of the API here. With the short one of the simulation, the replicas swing with or without a measured size.
+// TestAJobOfIndependentClientsKeepsItsReplicas uses the API's default scale-down delay. Independent clients have few
+// open requests once the replicas keep up, so only the peaks within that delay keep the replicas. With the simulation's
+// short delay, the replica count oscillates with or without a measured capacity.
 func TestAJobOfIndependentClientsKeepsItsReplicas(t *testing.T) {
 	const settled, least = 60, 3 // The job keeps two engines busy all the time.
 	m := autoscaled(4, onVLLM(1, 64, &client{Name: "job", Planes: bothPlanes, PerSecond: 4, AtRandom: true, PromptBytes: 8000, Tokens: 1}))
@@ -84,13 +88,16 @@ func TestAHigherPriorityPassesAJobThatIsBoundByPrefill(t *testing.T) {
 	chat.Priority = 1
 	m := onVLLM(1, 64, chat, classification(12, 0, 0))
 	waits := runs{runDay(t, &scenario{Duration: 2 * time.Minute, Models: []*model{m}}, 1)}.waits(0)[chat.Name]
-	// Without a window, each request would wait in the engine behind all 12 prompts of the job, for almost 6 seconds.
+	// Without the queue's limit on each server's pending prompt tokens, each request would wait in the engine behind
+	// all 12 prompts of the job, for almost 6 seconds.
 	if median := slices.Sorted(slices.Values(waits))[len(waits)/2]; median > 3*time.Second {
 		t.Errorf("half of the chat's requests wait for %v or longer", median)
 	}
 }
 
-// Nothing tells of the higher priority before its first request. Without a window, that request would wait for 20 seconds.
+// TestTheFirstRequestOfAHigherPriorityPassesAJob covers a higher priority that the proxy cannot know about before its
+// first request. Without the queue's limit on each server's pending prompt tokens, that request would wait for 20
+// seconds.
 func TestTheFirstRequestOfAHigherPriorityPassesAJob(t *testing.T) {
 	onEachPlacement(t, func(t *testing.T, planes []int) {
 		job := classification(40, 0, 0)
@@ -104,8 +111,9 @@ func TestTheFirstRequestOfAHigherPriorityPassesAJob(t *testing.T) {
 }
 
 func TestTheSizeFollowsLoadsThatAlternate(t *testing.T) {
-	// A phase outlasts the requests of the one before, and the loading and the slow start of the replica that it causes. Until
-	// that replica has its share, only one of two servers is full, and the size is not measured again.
+	// A phase outlasts the previous phase's requests, and the loading and the slow start of the replica that it adds.
+	// Until that replica gets its full traffic, only one of the two servers is full, and the capacity is not measured
+	// again.
 	const phase = 90
 	during := func(number time.Duration, c *client) *client {
 		c.From, c.Until = number*phase*time.Second, (number+1)*phase*time.Second

@@ -9,13 +9,14 @@ import (
 	"time"
 )
 
-// storyLines is how many states and how many events a failure shows.
+// storyLines is how many of the latest states and events a failure report shows.
 const storyLines = 16
 
-// story tells what has happened to a model before a promise was broken.
+// story is the log of a model's states and events. A failure report quotes it to show what happened before an invariant
+// was violated.
 type story struct {
 	states, events []string
-	// failures has a report for the first time that each of brokenPromises was broken.
+	// failures contains a report for the first violation of each invariant in brokenPromises.
 	failures, brokenPromises []string
 }
 
@@ -57,7 +58,7 @@ func (s *story) fail(now time.Duration, promise string, err error) {
 		promise, now, err, last(s.states), last(s.events)))
 }
 
-// tally counts sequences by client and data plane.
+// tally counts sequences by client and proxy Pod.
 type tally map[string]int
 
 func (t tally) add(r *request, sequences int) {
@@ -81,7 +82,7 @@ func (s *scenario) String() string { return fieldsOf(*s) }
 func (m *model) String() string    { return "\n  " + fieldsOf(*m) }
 func (c *client) String() string   { return "\n    " + fieldsOf(*c) }
 
-// fieldsOf describes the fields of a struct that are set.
+// fieldsOf formats the names and values of a struct's non-zero fields.
 func fieldsOf(value any) string {
 	var fields []string
 	for field, v := range reflect.ValueOf(value).Fields() {

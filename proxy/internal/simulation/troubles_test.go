@@ -9,14 +9,14 @@ import (
 )
 
 const (
-	// An engine dies crashAfter tokens into the answer to a request that crashes it, and is back after restartTime.
+	// An engine crashes after it has generated crashAfter tokens for a crashing request, and is back after restartTime.
 	crashAfter  = 10
 	restartTime = 5 * time.Second
 	// nodeTimeout is how long Kubernetes takes to notice a lost node.
 	nodeTimeout = 40 * time.Second
 )
 
-// causeTroubles begins and ends those that are due in this step.
+// causeTroubles injects the failures that are due in this step, such as crashes, connection resets and node losses.
 func (d *deployment) causeTroubles(now time.Duration) {
 	for _, e := range d.engines {
 		if slices.Contains(d.MeshRestarts, now) {
@@ -53,7 +53,7 @@ func (d *deployment) causeTroubles(now time.Duration) {
 	}
 }
 
-// heal lets all engines that are left work again.
+// heal ends the outage, the freezes and the defects of all remaining engines, and lifts any hold on the rollout.
 func (d *deployment) heal(now time.Duration) {
 	d.Outage.Until, d.isLifted = now, true
 	for _, e := range d.engines {
@@ -63,7 +63,7 @@ func (d *deployment) heal(now time.Duration) {
 	}
 }
 
-// crashingRequest returns the request that crashes a rank of a Pod now, or nil.
+// crashingRequest returns a request that crashes one of the Pod's ranks in this step, or nil.
 func (e *engine) crashingRequest() *request {
 	for _, rank := range e.ranks() {
 		for _, j := range rank.jobs {

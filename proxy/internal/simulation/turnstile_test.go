@@ -12,13 +12,14 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// turnstile puts the events of one moment into an order that the seed decides. It lets the next goroutine pass when all others
-// have come to rest. Each event gets a nanosecond of its own, because Go fires timers with the same time in a random order.
+// turnstile puts simultaneous events into an order that the seed determines, which makes a run reproducible. It
+// releases one waiting goroutine at a time, when all other goroutines are blocked. Each event gets its own nanosecond,
+// because Go fires timers with the same time in a random order.
 type turnstile struct {
 	seed uint64
 
 	mu sync.Mutex
-	// waiting is sorted by place. isTurning says that a goroutine runs turn.
+	// waiting is sorted by position. isReleasing is true while a goroutine runs releaseWaiters.
 	waiting   []waiter
 	isTurning bool
 }
@@ -28,16 +29,17 @@ type waiter struct {
 	passes chan struct{}
 }
 
-// placeOf returns the place of an event, from facts that are the same in each run.
+// positionOf returns an event's position in the order. It hashes the seed and the facts, which must be the same in each
+// run.
 func (t *turnstile) placeOf(facts ...any) uint64 {
 	return xxhash.Sum64(fmt.Appendln(nil, t.seed, facts))
 }
 
-// settle returns when everybody else has done all that can be done now.
+// settle blocks until all other goroutines have done everything that they can do at the current simulated time.
 func (t *turnstile) settle() { t.await(math.MaxUint64) }
 
-// pass returns when it is the turn of an event. The race detector finds no race between events that are in order, so with it
-// all events happen at once.
+// pass blocks until the turnstile releases the event at the given position. With the race detector, it returns
+// immediately, because the detector cannot find races between events that are ordered.
 func (t *turnstile) pass(place uint64) {
 	if !hasRaceDetector {
 		t.await(place)

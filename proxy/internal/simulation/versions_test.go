@@ -9,35 +9,38 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
-// This file has the versions of a rollout: how their engines fail, and what the control plane and the manager make of that.
+// This file simulates the versions in a rollout: how a bad version's engines fail, and how the control plane and the
+// manager react.
 
 const (
 	comparisonKey = "new"
-	// verdictDelay is how long a verdict takes through the manager and back to the data planes.
+	// verdictDelay is how long the decision to hold a rollout takes to pass through the manager and reach the proxy
+	// Pods.
 	verdictDelay = 2 * time.Second
 )
 
-// defect says how an engine fails requests before their first token. Status is 0 for an engine that works.
+// defect describes how an engine fails requests before their first token. Status is 0 for an engine that works.
 type defect struct {
 	Status int
-	// InEvent lets a stream begin with status 200.
+	// InEvent makes a stream begin with status 200, and report the error in an event.
 	InEvent bool
 	// ClosesResponses makes a Responses stream end after its opening without an error event, as it does in vLLM.
 	ClosesResponses bool
-	// OnlyWithTools spares the requests without tools.
+	// OnlyWithTools makes the engine fail only requests that use tools.
 	OnlyWithTools bool
 }
 
 var engineError = defect{Status: http.StatusInternalServerError, InEvent: true}
 
-// hold is the verdict on the new version of a deployment.
+// rolloutHold records whether a deployment's rollout is held because its new version fails requests.
 type hold struct {
-	// evidence is nil until there is enough. The rollout is held from heldSince on.
+	// evidence is nil until the proxy Pods have reported enough failures of the new version. The rollout is then held
+	// from heldSince on.
 	evidence  *revisionerrors.Evidence
 	heldSince time.Duration
-	// isBlamed says that there has been any evidence.
+	// isBlamed is true if a proxy Pod has reported any failure of new Pods only.
 	isBlamed bool
-	// isLifted stands for holdRolloutOn: Never.
+	// isLifted is true once the hold is lifted, as with holdRolloutOn: Never.
 	isLifted bool
 }
 
@@ -49,7 +52,8 @@ func (e *engine) isNew() bool { return e.Rollout > 0 && e.created >= e.Rollout }
 
 func (d *deployment) oldEngines() []*engine { return slices.DeleteFunc(d.routed(), (*engine).isNew) }
 
-// judgeVersion is for each second. The evidence can be nil.
+// analyzeVersion holds the rollout once there is enough evidence against the new version. It is called once per second,
+// and e can be nil.
 func (d *deployment) judgeVersion(e *revisionerrors.Evidence, now time.Duration) {
 	d.isBlamed = d.isBlamed || e != nil && e.New.Contradictions > 0
 	if d.evidence == nil && e.IsEnough() {
@@ -66,7 +70,8 @@ func (c *controlPlane) evidence(m *model) (sum *revisionerrors.Evidence) {
 	return sum
 }
 
-// versions returns nil outside a rollout.
+// versions returns the part of the configuration that tells the proxy Pods which servers run the new or the failed
+// version. It returns nil outside a rollout.
 func (d *deployment) versions(now time.Duration) *balancing.Versions {
 	var addresses []string
 	for _, e := range d.engines {
@@ -86,7 +91,8 @@ func (d *deployment) versions(now time.Duration) *balancing.Versions {
 	return &balancing.Versions{AllErrors: d.HoldsOnAllErrors, New: addresses, Comparison: comparisonKey}
 }
 
-// meet notes that a request has come to an engine, and returns how the engine fails it. r is nil for a health check.
+// injectFailure records that a request has reached an engine, and returns how the engine must fail it. The zero value
+// means that the engine serves the request. r is nil for a health check.
 func (w *world) meet(e *engine, r *request) defect {
 	w.mu.Lock()
 	defer w.mu.Unlock()

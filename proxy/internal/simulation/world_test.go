@@ -20,7 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
-// world runs a scenario.
+// world is one running simulation of a scenario. It owns the network, the proxy Pods, the control plane, the models and
+// the clients. A test drives it in steps: sendRequests sends the requests that are due, generate advances the clock and
+// the engines, and manage, once per second, scales the models and publishes their configuration.
 type world struct {
 	*scenario
 	order        *turnstile
@@ -30,20 +32,21 @@ type world struct {
 	restart      restart
 	callers      []*caller
 	log          accessLog
-	// audit is nil without an audit log.
+	// audit is the audit log's endpoint, or nil if the scenario has no audit log.
 	audit *auditEndpoint
 
-	// mu guards the following, with all engines and requests.
+	// mu guards the fields below, and the state of all engines and requests.
 	mu          sync.Mutex
 	now         time.Duration
 	deployments []*deployment
-	// requests are by number, which begins at 1.
+	// requests contains all requests by number. The numbers begin at 1.
 	requests map[int]*request
-	// engineGotUser says that a request has reached an engine with the userHeader.
+	// engineGotUser is true if a request has reached an engine with userHeader still set.
 	engineGotUser atomic.Bool
 }
 
-// simulate starts the world of a scenario, and lets play make its steps.
+// simulate starts a world for the scenario with a simulated clock, and calls play to drive its steps. It returns the
+// finished world for inspection.
 func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *world)) *world {
 	t.Helper()
 	w := &world{scenario: s, requests: map[int]*request{}, log: accessLog{lines: map[int][]accesslog.Record{}}}
@@ -59,7 +62,7 @@ func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *wor
 		return w.network.dial(ctx, address)
 	}
 	synctest.Test(t, func(t *testing.T) {
-		// The clock stops with the last cleanup, so let all that waits for a timer end first.
+		// The simulated clock stops after the last cleanup, so first let all goroutines that wait for a timer end.
 		t.Cleanup(func() { time.Sleep(time.Minute) })
 		w.start(t, rand.New(rand.NewPCG(seed, 0)))
 		play(t, w)
@@ -77,7 +80,8 @@ func (w *world) letClientsLeave() {
 	}
 }
 
-// run runs a scenario whose engines stay the same, and fails the test for each promise that the data planes break.
+// run runs a scenario with a fixed set of engines, and fails the test for each invariant in promises that the proxy
+// Pods violate.
 func run(t *testing.T, s *scenario, seed uint64) *world {
 	t.Helper()
 	w := simulate(t, s, seed, func(t *testing.T, w *world) {
@@ -88,7 +92,7 @@ func run(t *testing.T, s *scenario, seed uint64) *world {
 			w.generate()
 			w.check()
 		}
-		// When all clients have left, all slots must be free.
+		// When all clients have disconnected, all slots must be free.
 		w.letClientsLeave()
 		w.check()
 	})
@@ -124,7 +128,7 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 	}
 	for plane := range planes {
 		w.dataPlanes[plane] = w.startDataPlane(t, plane)
-		// Data planes do not report at the same moment.
+		// Stagger the proxy Pods, because real Pods do not send their load reports at the same moment.
 		time.Sleep(time.Duration(w.order.placeOf("the start of", plane) % uint64(demand.Interval)))
 	}
 	time.Sleep(sharesMove)
@@ -140,7 +144,7 @@ func (w *world) startEngine(t *testing.T, e *engine) {
 	}
 }
 
-// wake gives a model that sleeps its engines, if a data plane has had a request for it.
+// activate scales a model with ScalesFromZero up to its engines, if a proxy Pod has received a request for it.
 func (w *world) wake(d *deployment) {
 	for _, p := range w.runningPods() {
 		if d.Sleeps && p.Demand()[d.key()] == demand.Active {
@@ -149,7 +153,8 @@ func (w *world) wake(d *deployment) {
 	}
 }
 
-// manage lets engines come and go, and tells the data planes. It is for each second.
+// manage runs the autoscaler and the rollouts, starts and stops engines, and publishes the changes to the proxy Pods.
+// Call it once per simulated second.
 func (w *world) manage(t *testing.T) {
 	w.order.settle()
 	w.locked(func() {
@@ -171,7 +176,7 @@ func (w *world) manage(t *testing.T) {
 	w.publish(t)
 }
 
-// publish gives the data planes a new configuration if the standing of a model or the audit log's endpoint has changed.
+// publish gives the proxy Pods a new configuration if a model's state or the audit log's endpoint has changed.
 func (w *world) publish(t *testing.T) {
 	hasChanged := w.audit.publish(w.now)
 	w.locked(func() {
@@ -199,7 +204,8 @@ func (w *world) locked(f func()) {
 	f()
 }
 
-// settled calls f under the mutex, when the data planes have done all that they can do now.
+// settled waits until the proxy Pods have done everything that they can do at the current time, and then calls f while
+// holding w.mu.
 func (w *world) settled(f func()) {
 	w.order.settle()
 	w.locked(f)
@@ -211,7 +217,7 @@ func (w *world) sendRequests(t *testing.T) {
 		w.locked(func() { due = c.due(w.now, w.Duration) })
 		for _, call := range due {
 			w.send(t, call)
-			w.order.settle() // So the seed decides the order of arrival.
+			w.order.settle() // Waiting here makes the order of arrival depend only on the seed.
 		}
 	}
 }
@@ -247,7 +253,7 @@ func (w *world) noteState() {
 	}
 }
 
-// generate lets the time of one step pass.
+// generate advances the clock and all engines by one step.
 func (w *world) generate() {
 	time.Sleep(step)
 	w.order.settle()
@@ -260,7 +266,8 @@ func (w *world) generate() {
 	w.order.settle()
 }
 
-// check waits until the data planes have done all that they can do now, and checks the promises.
+// check waits until the proxy Pods have done everything that they can do at the current time, and then checks the
+// invariants in promises for each model.
 func (w *world) check() {
 	w.order.settle()
 	var usedSlots [planes]map[string]int
@@ -283,7 +290,7 @@ func (w *world) check() {
 	}
 }
 
-// must is for errors that only a mistake in the simulation can cause.
+// must returns value, and panics if err is not nil. Use it for errors that only a bug in the simulation can cause.
 func must[T any](value T, err error) T {
 	if err != nil {
 		panic(err)

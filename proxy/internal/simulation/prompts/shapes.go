@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// traffic generates calls.
+// traffic is the state of the generator for synthetic calls.
 type traffic struct {
 	*rand.Rand
 	servers, lastBlock int
@@ -13,19 +13,19 @@ type traffic struct {
 	calls              []Call
 }
 
-// Shape is a kind of traffic.
+// Shape is a pattern of synthetic traffic, such as chats or questions about shared documents.
 type Shape struct {
 	Name string
-	// user adds the calls of one user.
+	// user adds the calls of one user to the traffic.
 	user func(*traffic)
 }
 
-// Chats are short conversations that begin with prompts of very different lengths.
+// Chats is traffic of short conversations that begin with prompts of very different lengths.
 var Chats = Shape{"chats", func(t *traffic) {
 	t.converse(append(common(0, 1), t.fresh(int(10*t.ExpFloat64()))...), 1+t.IntN(3), 1)
 }}
 
-// Shapes differ in what their prompts share.
+// Shapes lists traffic patterns that differ in which prefixes their prompts share.
 var Shapes = []Shape{
 	{"system prompt", func(t *traffic) { t.converse(common(0, 40), 1+t.IntN(6), 1) }},
 	{"documents", func(t *traffic) { t.ask(append(common(0, 1), t.fresh(20+t.IntN(60))...), 2+t.IntN(20)) }},
@@ -39,7 +39,8 @@ var Shapes = []Shape{
 	{"no sharing", func(t *traffic) { t.ask(t.fresh(1+t.IntN(20)), 1) }},
 }
 
-// Generate returns about one call a second for each server.
+// Generate returns about the given number of seconds of traffic, sorted by time, with about one call per second for
+// each server.
 func (s Shape) Generate(servers, seconds int) []Call {
 	t := &traffic{Rand: rand.New(rand.NewPCG(1, 2)), servers: servers}
 	for len(t.calls) < servers*seconds {
@@ -51,7 +52,7 @@ func (s Shape) Generate(servers, seconds int) []Call {
 	return t.calls
 }
 
-// common returns the blocks of a text that users share.
+// common returns the block IDs of a shared text. Calls that pass the same text number share a prefix.
 func common(text, size int) (blocks []int) {
 	for i := range size {
 		blocks = append(blocks, -1000*text-i)
@@ -67,7 +68,8 @@ func (t *traffic) fresh(size int) (blocks []int) {
 	return blocks
 }
 
-// add returns when the user sends the next call.
+// add adds a call at the given time, and returns when the same user sends the next call. Both times are in
+// milliseconds.
 func (t *traffic) add(at float64, blocks []int, system int) float64 {
 	output := 20 + int(300*t.ExpFloat64())
 	t.calls = append(t.calls, Call{Millisecond: at, Output: output, Blocks: blocks, system: system})

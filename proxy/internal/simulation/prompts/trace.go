@@ -10,7 +10,8 @@ import (
 	"testing"
 )
 
-// ReadTrace returns the calls of a file. It takes them for the traffic of 8 servers, and plays them faster for more.
+// ReadTrace returns the calls in a Mooncake trace file. It treats the trace as the traffic of 8 servers, and scales its
+// speed to the given number of servers.
 func ReadTrace(t testing.TB, file string, servers int) (calls []Call) {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -33,8 +34,8 @@ func ReadTrace(t testing.TB, file string, servers int) (calls []Call) {
 	return calls
 }
 
-// spreadOverTicks delays each call by a random part of a tick, and keeps their order. The clock of Mooncake's traces ticks
-// every 3 s, so their calls would otherwise arrive in bursts that never happened.
+// spreadOverTicks delays each call by a random fraction of a tick, and keeps their order. The clock of Mooncake's
+// traces ticks every 3 s, so their calls would otherwise arrive in bursts that never happened.
 func spreadOverTicks(calls []Call, tick float64) {
 	random := rand.New(rand.NewPCG(1, 2))
 	times := make([]float64, len(calls))
