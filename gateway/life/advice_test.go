@@ -11,7 +11,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// This file has the rest of promise 5: a user who does what kubectl gangway why advises ends the wait.
+// This file checks the last part of invariant 5: if a model waits for capacity, following the advice of kubectl gangway
+// why ends the wait.
 
 var adviceToLower = regexp.MustCompile(`lower (\S*[rR]eplicas)(?: of (\w+)/\S+)? to (\d+)`)
 
@@ -30,7 +31,8 @@ func (w *world) why() string {
 	return strings.Join(strings.Fields(output), " ")
 }
 
-// expectReady asks both the status and kubectl gangway why, which computes its own answer.
+// expectReady checks that the model is Ready according to both its status and kubectl gangway why, which determines
+// readiness independently.
 func (w *world) expectReady() {
 	if !meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
 		w.violate("not Ready: %v", w.conditions())
@@ -61,14 +63,15 @@ func (m *member) followAdvice() {
 	m.advised++
 	m.noteChange()
 	m.team.rest()
-	// A drain adds a second wait, for a stand-in, which no lower number can end.
+	// A node drain adds a second wait, for a replacement replica, and lowering the replica count cannot end that wait.
 	onlyStandInWaits := standInStillWaits.Applies(m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas())
 	if m.waitsForRoom() && !onlyStandInWaits {
 		m.violate("advice in vain: %s still waits: %s", m, m.why())
 	}
 }
 
-// lower sets a field of the model or, with a kind, of the object that scales it.
+// lower follows the advice to lower a replica count. The field belongs to the model or a schedule window if kind is
+// empty, and otherwise to the ModelAutoscaler or RoleScalingAdapter that kind names.
 func (m *member) lower(field, kind, to string) {
 	if index, isWindow := strings.CutPrefix(strings.TrimSuffix(field, "].minReplicas"), "schedules["); isWindow {
 		m.windows[number(index)].replicas = number(to)

@@ -15,9 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file has promise 8: afterwards, all is as before.
+// This file checks invariant 8: once all failures have ended, the model returns to its normal state.
 
-// checkNoDrainIsLeft is for a healthy model at rest, whose rollout may be held back. Each server that works gets requests.
+// checkNoDrainIsLeft checks that every server gets requests, that no Pod still has a drain annotation or a deletion
+// cost, and that requests are not being buffered. It expects a healthy model at rest, whose rollout may be unfinished
+// because it is held back.
 func (w *world) checkNoDrainIsLeft() {
 	m := editable(w.model())
 	for _, p := range w.pods() {
@@ -33,7 +35,8 @@ func (w *world) checkNoDrainIsLeft() {
 	}
 }
 
-// isServer reports whether a Pod is meant to get requests from the Gateway.
+// isServer reports whether p is a Pod that the Gateway is meant to send requests to, as opposed to a worker Pod or a
+// Pod of a role that is not routed.
 func (m manifest) isServer(p *corev1.Pod) bool {
 	if m.ms == nil {
 		return true
@@ -43,7 +46,8 @@ func (m manifest) isServer(p *corev1.Pod) bool {
 	return isOfRole && p.Labels[names.LabelEntry] == names.EntryValue
 }
 
-// endTroubles is the last step of each life. The user removes all that holds the model back, and each back-off runs out.
+// endTroubles is the last step of every life. It removes everything that keeps the model from serving, lets all
+// backoffs expire, and checks that the model has fully recovered.
 func (w *world) endTroubles() {
 	w.tell("# All troubles end, and a request comes.")
 	w.wake()
@@ -55,14 +59,15 @@ func (w *world) endTroubles() {
 		w.scale("1")
 	}
 	if len(w.failing) > 0 {
-		w.play("hour") // The back-offs of the crashes are longer than a rest.
+		w.play("hour") // The crash backoffs last longer than a "rest" step waits.
 	}
 	w.play("rest", "hour", "rest")
 	w.checkPodsFollowSpec()
 	w.checkNoRecordIsLeft()
 }
 
-// finishNodeDrains evicts the Pods whose stand-ins wait for that. Some releases have recorded a model in this state.
+// finishNodeDrains deletes the Pods on cordoned nodes whose replacement replicas are waiting for the eviction. Some
+// releases have recorded a model in this state.
 func (w *world) finishNodeDrains() {
 	ms := w.modelServing()
 	if ms == nil {
@@ -79,7 +84,8 @@ func (w *world) finishNodeDrains() {
 	}
 }
 
-// mend lets a model start, and lets its rollout end.
+// fix undoes the edits that keep the model from serving or its rollout from finishing: a failing image, missing weights
+// or a missing draft model, a pause and a partition.
 func (m manifest) mend() {
 	for _, c := range m.containers {
 		*c.image = strings.TrimSuffix(failingTags.ReplaceAllString(*c.image, ""), flawOf(*c.image).tag)
@@ -117,7 +123,8 @@ func (w *world) checkNoRecordIsLeft() {
 	if m.ms == nil {
 		return
 	}
-	// status.standIns is missing here, because it has the position of a stand-in for as long as that runs.
+	// status.standIns is deliberately not checked, because it records the position of a replacement replica for as long
+	// as that replica runs.
 	s := m.ms.Status
 	left := workloadv1alpha1.ModelServingStatus{
 		Recoveries: s.Recoveries, Removals: s.Removals, InPlaceUpdates: s.InPlaceUpdates, OpenRequests: s.OpenRequests,

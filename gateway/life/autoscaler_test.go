@@ -21,16 +21,19 @@ import (
 
 const maxReplicas, targetRequests, scaleDownDelay = 5, 4, 30 * time.Second
 
-// autoscaler runs the real reconciler of ModelAutoscalers. It is that reconciler's client, and its source of loads.
+// autoscaler runs the real ModelAutoscaler reconciler for one model. It also acts as the reconciler's Kubernetes client
+// and as its source of load data.
 type autoscaler struct {
-	// Client is nil: the reconciler needs only the methods below.
+	// Client is nil. It is embedded only to satisfy the interface, because the reconciler calls only the methods that
+	// autoscaler defines.
 	client.Client
 	world      *world
 	cache      *cache
 	reconciler *scaling.Reconciler
 }
 
-// autoscale adds an autoscaler for the model. With the argument "role", it scales the last role of a ModelServing instead.
+// autoscale creates a ModelAutoscaler for the model, unless the model already had one. If what is "role" and the model
+// is a ModelServing, the autoscaler scales the last role through a RoleScalingAdapter.
 func (w *world) autoscale(what string) {
 	if w.autoscaler != nil {
 		return
@@ -60,12 +63,13 @@ func (w *world) autoscale(what string) {
 	w.autoscaler.elect()
 }
 
-// elect starts a leader, which remembers no load.
+// elect simulates a leader election by starting a new reconciler, which has no load history.
 func (a *autoscaler) elect() {
 	a.reconciler = scaling.NewReconciler(a, a.cache, a, a.world.store, &events.FakeRecorder{}, nil)
 }
 
-// editAutoscaler does nothing if the model has no autoscaler.
+// editAutoscaler applies change to the spec of the model's ModelAutoscaler. It does nothing if there is no
+// ModelAutoscaler.
 func (w *world) editAutoscaler(change func(*gangwayv1alpha1.ModelAutoscalerSpec)) {
 	if stored := w.autoscaler.object(); stored != nil {
 		edited := clone(stored)
@@ -75,7 +79,8 @@ func (w *world) editAutoscaler(change func(*gangwayv1alpha1.ModelAutoscalerSpec)
 	}
 }
 
-// scaleTarget returns a copy of the object that the autoscaler scales, and its field for the replicas.
+// scaleTarget returns a copy of the object that the autoscaler scales, and a pointer to the replicas field of that
+// copy.
 func (w *world) scaleTarget() (target client.Object, replicas **int32) {
 	if adapter := named[*gangwayv1alpha1.RoleScalingAdapter](w.store, w.name); adapter != nil {
 		adapter = clone(adapter)
@@ -85,7 +90,8 @@ func (w *world) scaleTarget() (target client.Object, replicas **int32) {
 	return m.Object, m.replicas
 }
 
-// runRoleScaling writes what the manager decides for a RoleScalingAdapter, if there is one.
+// runRoleScaling reconciles the model's RoleScalingAdapter, if there is one, and stores the changes that the manager
+// would make.
 func (w *world) runRoleScaling() {
 	stored := named[*gangwayv1alpha1.RoleScalingAdapter](w.store, w.name)
 	if stored == nil {
@@ -107,7 +113,7 @@ func (w *world) runRoleScaling() {
 	}
 }
 
-// run does nothing if a is nil.
+// run updates the autoscaler's cache and reconciles once. It does nothing if a is nil.
 func (a *autoscaler) run() {
 	if a == nil {
 		return
@@ -121,7 +127,7 @@ func (a *autoscaler) run() {
 
 func (a *autoscaler) Total(context.Context, string) (demand.Total, error) { return a.total(), nil }
 
-// total counts the requests that reach a server or wait for one.
+// total counts the model's open requests that either reach a server or wait for a cold start.
 func (a *autoscaler) total() (total demand.Total) {
 	total.ByName = map[string]int{}
 	for name, requests := range a.world.load {
@@ -141,7 +147,7 @@ func (a *autoscaler) Get(ctx context.Context, key client.ObjectKey, into client.
 	return a.world.Get(ctx, key, into)
 }
 
-// object returns nil if a is nil, or the user has deleted the object.
+// object returns the stored ModelAutoscaler. It returns nil if a is nil or the user has deleted the object.
 func (a *autoscaler) object() *gangwayv1alpha1.ModelAutoscaler {
 	if a == nil {
 		return nil
@@ -154,7 +160,8 @@ func (a *autoscaler) SubResource(string) client.SubResourceClient {
 	return subresources{world: a.world}
 }
 
-// subresources are the scale of the target, and the status of its autoscaler.
+// subresources is a mock client for the two subresources that the reconciler uses: the target's scale and the
+// ModelAutoscaler's status.
 type subresources struct {
 	client.SubResourceClient
 	world *world

@@ -21,7 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// checkCause has promise 3: a Pod is replaced only for a cause that the user would name. stored is the object before the action.
+// checkCause checks a manager action against invariant 3: a Pod is replaced only for a cause that the user would
+// recognize. stored is the object before the action.
 func (w *world) checkCause(a action.Action, stored client.Object) {
 	switch old := stored.(type) {
 	case *appsv1.Deployment:
@@ -43,7 +44,8 @@ func (w *world) checkCause(a action.Action, stored client.Object) {
 	}
 }
 
-// whyNoRollout compares what the user has written for a Pod, or for its ServingGroup, with the spec.
+// whyNoRollout explains why a rollout should not have deleted pod, or returns "" if the deletion is justified. It
+// compares what the user had written for the Pod, or for its ServingGroup, with the current spec.
 func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) string {
 	own := w.find(&appsv1.ControllerRevision{}, names.RevisionName(ms.Name, pod.Labels[names.LabelRevision]))
 	had, wants := must(revision.Decode(own.(*appsv1.ControllerRevision))), revision.TemplateOf(ms)
@@ -69,7 +71,7 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 			onlyImages = onlyImages || before[j].image != after[j].image
 			before[j].image = after[j].image
 		}
-		// A port that is written out changes the template, even if it is the default.
+		// Declaring a port explicitly changes the template, even if it is the default port.
 		was, is := &written[i].EntryTemplate.Spec.Containers[0], &ms.Spec.Template.Roles[i].EntryTemplate.Spec.Containers[0]
 		if before != after || !slices.Equal(was.Args, is.Args) || len(was.Ports) != len(is.Ports) {
 			return ""
@@ -86,8 +88,9 @@ func (w *world) whyNoRollout(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod)
 	return ""
 }
 
-// mayCacheOtherKernels reports whether a Pod of the same ServingGroup has a fixed FlashInfer workspace, while the new or the old tag
-// has a suffix, which could name a CUDA version.
+// mayCacheOtherKernels reports whether the kernels cached in pod's ServingGroup might not suit the new image. That is
+// the case if a Pod of the group has a fixed FlashInfer workspace and the old or new image tag has a suffix, which
+// could name a CUDA version.
 func (w *world) mayCacheOtherKernels(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	hasSuffix := func(image string) bool { return strings.Contains(image[strings.LastIndex(image, ":")+1:], "-") }
 	changesVariant := slices.ContainsFunc(editable(ms).containers, func(c container) bool { return hasSuffix(*c.image) })
@@ -98,14 +101,14 @@ func (w *world) mayCacheOtherKernels(ms *workloadv1alpha1.ModelServing, pod *cor
 	})
 }
 
-// isGroupDown reports whether a Pod of the same ServingGroup has failed, is not Ready, or has to leave its node.
+// isGroupDown reports whether any Pod in pod's ServingGroup has failed, is not Ready, or has to leave its node.
 func (w *world) isGroupDown(pod *corev1.Pod) bool {
 	isDown := func(p *corev1.Pod) bool { return replicaOf(p) == replicaOf(pod) && !isReady(p) }
 	return w.struck.Has(pod.UID) || w.displaced.Has(pod.UID) || slices.ContainsFunc(w.pods(), isDown)
 }
 
-// returnsToOtherFlags reports whether a percentage takes the replica of a Pod back to a current revision that gives the
-// engine other flags. No update of images leads there.
+// returnsToOtherFlags reports whether a percentage partition takes pod's replica back to the current revision, and that
+// revision gives the engine different flags. An in-place image update cannot make that change.
 func (w *world) returnsToOtherFlags(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	roleName := pod.Labels[names.LabelRole]
 	partition := editable(clone(ms)).partitionOf(roleName)
@@ -122,7 +125,7 @@ func (w *world) returnsToOtherFlags(ms *workloadv1alpha1.ModelServing, pod *core
 	return slices.ContainsFunc(w.pools(), lacksShare) && aspectsOfRole(role)[0].engine != aspectsOf(&pod.Spec, nil).engine
 }
 
-// aspects are the parts of a Pod that the steps change. What a plugin adds by itself is not among them.
+// aspects holds the parts of a Pod that a script's steps can change. It omits whatever a plugin adds by itself.
 type aspects struct {
 	image, engine, weights, restartedAt string
 }
@@ -151,8 +154,8 @@ func aspectsOfRole(role workloadv1alpha1.Role) (both [2]aspects) {
 	return both
 }
 
-// forecast returns the deletions that kubectl gangway plan foretells for an edit that was just applied to a ServingGroup at
-// rest. It is nil if an assumption of that command does not hold.
+// forecast returns the Pod deletions that kubectl gangway plan predicts for an edit that was just applied to a
+// ModelServing at rest, as reasons by Pod name. It returns nil if the command's assumptions do not hold.
 func (w *world) forecast() map[string]string {
 	ms := w.modelServing()
 	isOnlyEdit := ms != nil && w.version == w.restedAt+1 && w.translated == w.restedAt && ms.Generation > ms.Status.ObservedGeneration
@@ -171,7 +174,8 @@ func (w *world) forecast() map[string]string {
 	return foretold
 }
 
-// checkForecast has the rest of promise 3: plan foretells what an edit replaces, with its cause.
+// checkForecast checks the second part of invariant 3: kubectl gangway plan predicts which Pods an edit replaces, and
+// for what reason.
 func (w *world) checkForecast(foretold map[string]string) {
 	if foretold != nil && w.isHealthy() && !maps.Equal(foretold, w.deleted) {
 		w.violate("wrong forecast: plan has foretold the deletions %v, and they were %v", foretold, w.deleted)

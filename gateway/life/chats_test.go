@@ -16,10 +16,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/revisionerrors"
 )
 
-// This file stands in for versions that pass their probes and fail requests, and for the second tries of a data plane. Which
-// Pods are new, the tally and the verdict are the real code.
+// This file simulates versions that pass their probes but fail requests, and the proxy's retries of those requests.
+// Real code determines which Pods are new, counts the errors, and decides whether the version fails.
 
-// flaw is what the tag of an image makes an engine do.
+// flaw describes how an engine fails requests if its image ends with tag: it responds with status, either to all
+// requests or only to requests with tools.
 type flaw struct {
 	tag       string
 	status    int
@@ -32,7 +33,7 @@ var flaws = []flaw{
 	{"-refuses-tools", http.StatusBadRequest, true},
 }
 
-// failingVersions are edits that start, and fail requests.
+// failingVersions lists arguments of the "edit" step that roll out a version which starts but fails requests.
 var failingVersions = []string{
 	"image=v0.36.8-fails", "image=v0.36.8-fails", "image=v0.36.8-fails-tools", "image=v0.36.8-refuses-tools", "image=v0.36.8-refuses-tools,hold=AllErrors",
 	"image=v0.36.8-fails,hold=Never", "image=v0.36.8-fails,rename-with-alias=second", "image=v0.36.8-fails,partition=1", "image-of-last-role=v0.36.8-fails",
@@ -49,10 +50,11 @@ func flawOf(image string) flaw {
 
 func isSound(p *corev1.Pod) bool { return flawOf(p.Spec.Containers[0].Image).tag == "" }
 
-// chatsOfARound makes four requests a second.
+// chatsOfARound is the number of requests sent for each model name in a round, which amounts to four requests per
+// second.
 const chatsOfARound = 40
 
-// chat is one request. Each engine refuses a client's mistake.
+// chat is a simulated chat request. isMistake marks an invalid request, which every engine rejects.
 type chat struct{ hasTools, isMistake bool }
 
 func (c chat) statusAt(p *corev1.Pod) int {
@@ -66,7 +68,8 @@ func (c chat) statusAt(p *corev1.Pod) int {
 	}
 }
 
-// sendChats sends a round of requests for each name with a load. Of each ten that a Pod gets, one has tools and one is a mistake.
+// sendChats sends one round's requests for each model name that has a load. Of every ten requests that a Pod gets, one
+// has tools and one is invalid.
 func (w *world) sendChats() {
 	for _, name := range slices.Sorted(maps.Keys(w.load)) {
 		got := w.ask(name)
@@ -88,7 +91,8 @@ func (w *world) sendChats() {
 	}
 }
 
-// deliver gives a chat that fails a second try at an old Pod, and counts what that shows.
+// deliver sends a chat request to the Pod first, retries it on an old Pod if it fails, and adds the result to the error
+// counts from which the control plane analyzes the rollout.
 func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	status, counts := c.statusAt(first), revisionerrors.Counts{Requests: 1}
 	if w.hasFaultyGPU(first) && !c.isMistake {
@@ -105,7 +109,8 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	if got.restrictedTo != "" || got.versionOf[first] == balancing.FailedVersion {
 		return
 	}
-	// Each chat is a separate conversation. The Pod's count alone would make chats on different Pods look like repeats.
+	// Each chat is a separate conversation. Without the UID, chats on different Pods would have equal counts and look
+	// like repeats.
 	conversation := xxhash.Sum64String(string(first.UID)) + uint64(w.chats[first.UID])
 	request := revisionerrors.Request{Conversation: conversation, Kind: strconv.FormatBool(c.hasTools)}
 	shown := revisionerrors.Observation{Comparison: got.versions.Comparison, Request: request, Sample: revisionerrors.Sample{Old: counts}}
@@ -119,7 +124,7 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	w.tally.Add(&shown, w.now)
 }
 
-// failure returns the verdict of the control plane on the version that is being judged, or nil.
+// failure returns the failure that the control plane finds in the version under analysis, or nil if it finds none.
 func (w *world) failure() *podreport.Failure {
 	e := revisionerrors.Sum(podreport.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
 	return podreport.Analyze(e, func(key string) string { return key }, w.now)

@@ -14,13 +14,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// This file has the promises for names that either of two models can answer. What a data plane does after an error is left to
-// the life of a request, in package proxy.
+// This file checks the invariants for model names that either of two models can serve, through a shared alias or a
+// fallback. What the proxy does after an error is covered by the request simulation in proxy/internal/simulation.
 
-// conversations are enough to tell the weights of the steps apart.
+// conversations is the sample size for measuring a traffic split. It is large enough to distinguish the traffic weights
+// that the steps set.
 const conversations = 200
 
-// choose counts the conversations for a name that each model gets.
+// choose routes a sample of conversations for a model name, and returns how many each model gets.
 func (w *world) choose(name string) map[*world]int {
 	var models []*world
 	var shares []modelrouting.WeightedModel
@@ -45,7 +46,7 @@ func (w *world) choose(name string) map[*world]int {
 	return chosen
 }
 
-// readiness stands in for the health checks of a data plane.
+// readiness simulates the proxy's health checks: it reports the destination as serving, scaled to zero or down.
 func (w *world) readiness(to destination) modelrouting.Readiness {
 	switch {
 	case slices.ContainsFunc(w.dataPlane.serversOf(to.backend), func(s balancing.Server) bool { return s.Role != balancing.Prefill }):
@@ -56,8 +57,8 @@ func (w *world) readiness(to destination) modelrouting.Readiness {
 	return modelrouting.Down
 }
 
-// checkSharedNames has promise 2 for both models together. A name passes between them without a gap, and is answered while
-// a model that shares it can answer.
+// checkSharedNames checks invariant 2 for the model and its peer together. A name must pass from one model to the other
+// without a gap, and a shared alias must be served as long as either model can serve it.
 func (w *world) checkSharedNames() {
 	before := w.routed
 	w.routed = w.routedNames()
@@ -82,7 +83,8 @@ func (w *world) checkSharedNames() {
 	}
 }
 
-// checkChoicesAtRest has promise 6: weights and fallbacks do what the specs say, or a model says that they do not.
+// checkChoicesAtRest checks invariant 6: traffic weights and fallbacks work as the specs say, or else a model's
+// conditions report that they do not.
 func (w *world) checkChoicesAtRest() {
 	w.checkFallback(w, w.peer)
 	if w.peer == nil {
@@ -104,7 +106,7 @@ func (w *world) checkShares(name string) {
 	switch {
 	case len(without) > 0 && meta.IsStatusConditionTrue(without[0].conditions(), workloadv1alpha1.ConditionRouteReady):
 		w.violate("silent conflict: %s does not get %q", without[0].name, name)
-	case sharesAwaitWeights.Applies(own.lacksWeights()): // Until the download ends, its names keep their earlier meaning.
+	case sharesAwaitWeights.Applies(own.lacksWeights()): // Until the download finishes, the model's names keep their earlier meaning.
 	case isShared && len(without) != 0, !isShared && len(without) != 1:
 		w.violate("wrong holders: %d routes have %q", 2-len(without), name)
 	case isShared && **own.weight+**peer.weight > 0 && w.ask(name).failure == "" && w.peer.ask(name).failure == "":
@@ -117,7 +119,8 @@ func (w *world) checkShares(name string) {
 	}
 }
 
-// checkFallback gets the world of a model, and that of the other model or nil.
+// checkFallback checks that m's route and its FallbackResolved condition agree with the fallback in m's spec. other is
+// the second model, or nil.
 func (w *world) checkFallback(m, other *world) {
 	if m.route() == nil {
 		return
@@ -135,7 +138,8 @@ func (w *world) checkFallback(m, other *world) {
 	}
 }
 
-// A step that does not apply does nothing, so the lives alone would not show that any alias is shared.
+// TestWeightsAndFallbacksChangeNoPod also verifies that the steps really share an alias. A step that does not apply
+// does nothing, so the random lives alone would not show that.
 func TestWeightsAndFallbacksChangeNoPod(t *testing.T) {
 	l := newLives(t)
 	for _, kind := range []string{modelServing, vllmService} {

@@ -11,7 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file stands in for engines that crash, and for the kubelets that restart them.
+// This file simulates engines that crash, and the kubelets that restart them.
 
 const crashLoopBackOff = "CrashLoopBackOff"
 
@@ -19,7 +19,7 @@ func isWorker(p *corev1.Pod) bool {
 	return p.Labels[names.LabelRole] != "" && p.Labels[names.LabelEntry] != names.EntryValue
 }
 
-// roleReplicaOf names the Pods that run one engine together.
+// roleReplicaOf returns a key for p's role replica, which is the set of Pods that run one engine together.
 func roleReplicaOf(p *corev1.Pod) string { return replicaOf(p) + "/" + p.Labels[names.LabelRoleID] }
 
 func isBackingOff(p *corev1.Pod) bool {
@@ -40,7 +40,8 @@ func (w *world) keepsCrashing() bool {
 	return w.failsEverywhere || slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).hasBrokenGPU })
 }
 
-// runCrashLoop restarts an engine at once after its first exit, and then with a back-off that doubles.
+// runCrashLoop advances the crash loop of p by one round. The engine restarts immediately after its first exit, and
+// after that with a backoff that doubles.
 func (w *world) runCrashLoop(p *corev1.Pod) {
 	s := p.Status.ContainerStatuses[0]
 	backOff := min(5*time.Minute, 5*time.Second<<min(s.RestartCount, 6))
@@ -58,7 +59,8 @@ func (w *world) runCrashLoop(p *corev1.Pod) {
 	}
 }
 
-// restartEngine lets a running engine exit.
+// restartEngine makes the running engine in p exit. The first restart is immediate, and later exits put the container
+// into CrashLoopBackOff.
 func (w *world) restartEngine(p *corev1.Pod) {
 	s := p.Status.ContainerStatuses[0]
 	w.noteFailedStart(p, !s.State.Running.StartedAt.Time.Before(w.crashesSince))
@@ -70,7 +72,8 @@ func (w *world) restartEngine(p *corev1.Pod) {
 	})
 }
 
-// noteFailedStart records a failed startup for the checks. isRecent is false for an engine that started before crashesSince.
+// noteFailedStart records a failed startup for the checks. isRecent is false for an engine that started before
+// crashesSince, and such a failure is not added to crashes.
 func (w *world) noteFailedStart(p *corev1.Pod, isRecent bool) {
 	if isRecent {
 		w.crashes[p.Name]++
@@ -82,7 +85,8 @@ func (w *world) noteFailedStart(p *corev1.Pod, isRecent bool) {
 	w.noteFailure([]*corev1.Pod{p})
 }
 
-// brokenWorkersOf returns the workers with a broken GPU that an entry Pod needs.
+// brokenWorkersOf returns the Pods in the role replica of an entry Pod that are on a node with a broken GPU. It returns
+// nil if entry is itself a worker.
 func (w *world) brokenWorkersOf(entry *corev1.Pod) []*corev1.Pod {
 	if isWorker(entry) || !w.hasNodeTroubles() {
 		return nil
@@ -92,7 +96,8 @@ func (w *world) brokenWorkersOf(entry *corev1.Pod) []*corev1.Pod {
 	})
 }
 
-// followWorkers lets an entry Pod exit after a worker has, as it does with an error of NCCL.
+// followWorkers makes the engine in an entry Pod exit if one of its workers has exited, as a real engine does after an
+// NCCL error.
 func (w *world) followWorkers(entry *corev1.Pod) {
 	running := entry.Status.ContainerStatuses[0].State.Running
 	hasExited := func(worker *corev1.Pod) bool {

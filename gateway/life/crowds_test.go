@@ -10,25 +10,28 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// This file has the rest of promise 10: a move never leaves a replica without the GPUs that it had. In its lives, engines fail to
-// start in a cluster with few free GPUs, while other Pods wait for any GPU that becomes free.
+// This file checks part of invariant 10: moving a replica off a failing node never costs the replica the GPUs that it
+// had. In these lives, called crowds, engines fail to start in a cluster with few free GPUs, while other Pods wait for
+// any GPU that becomes free.
 
-// moveTime is long enough for the Pods of a move to stop and to be recreated.
+// moveTime is how long a move is watched. It is long enough for the moved replica's Pods to stop and be recreated.
 const moveTime = 2 * time.Minute
 
-// lastMove is what a model and its rivals had when a replica last moved.
+// lastMove is a snapshot of the model and the Pods that compete with it, taken when a replica was last moved off a
+// failing node.
 type lastMove struct {
 	at         time.Time
 	generation int64
-	// group is the ServingGroup that has moved. It is empty if a replacement has taken over.
+	// group is the ServingGroup that was moved. It is empty if a replacement replica took over instead.
 	group string
-	// lacking is the number of the model's Pods that had no node.
+	// lacking is the number of the model's Pods that had no node before the move.
 	lacking int
-	// rivals are the Pods of others that were waiting.
+	// competitors holds the Pods of other models and tools that were waiting for a node.
 	rivals sets.Set[types.UID]
 }
 
-// crowdFeatures are drawn for the model whose engines fail, each for so many percent of the lives.
+// crowdFeatures lists the optional features of the model whose engines fail, each with the percentage of lives that use
+// it.
 var crowdFeatures = []feature{
 	{name: "never-sleeps", percent: 70},
 	{name: "recovers-in-place", percent: 70},
@@ -78,7 +81,8 @@ func (w *world) lackingPods() int {
 	return len(only(w.pods(), func(p *corev1.Pod) bool { return isPending(p) && !w.isStandIn(p) }))
 }
 
-// noteMove is called when the manager has begun a move, or has let a stand-in take over from a replica that fails to start.
+// noteMove takes the lastMove snapshot. It is called when the manager has begun a move, or has let a replacement
+// replica take over from a replica that fails to start.
 func (w *world) noteMove() {
 	w.lastMove = lastMove{at: w.now, generation: w.model().GetGeneration(), lacking: w.lackingBeforePlan, rivals: sets.New[types.UID]()}
 	for _, p := range only(w.allPods(), isPending) {
@@ -88,7 +92,8 @@ func (w *world) noteMove() {
 	}
 }
 
-// checkMoveKeepsGPUs follows each pass of the scheduler.
+// checkMoveKeepsGPUs checks that a recently moved replica is not left waiting while a competing Pod has been scheduled.
+// It runs after each scheduler pass.
 func (w *world) checkMoveKeepsGPUs() {
 	if w.modelServing() == nil {
 		return
@@ -100,7 +105,7 @@ func (w *world) checkMoveKeepsGPUs() {
 	}
 	hasMovedAndWaits := func(p *corev1.Pod) bool { return replicaOf(p) == move.group && isPending(p) }
 	if move.group != "" && w.hasOutdatedPods() && !slices.ContainsFunc(w.pods(), hasMovedAndWaits) {
-		return // The Pods that wait belong to another ServingGroup, which the rollout has deleted.
+		return // The waiting Pods belong to another ServingGroup, which the rollout has deleted.
 	}
 	for _, p := range only(w.allPods(), isPlaced) {
 		if move.rivals.Has(p.UID) {
@@ -109,7 +114,8 @@ func (w *world) checkMoveKeepsGPUs() {
 	}
 }
 
-// hasCapacityToMove reports whether the replica of a Pod surely fits on other nodes that work, because no other Pod waits.
+// hasCapacityToMove reports whether pod's replica is certain to fit on working nodes, which requires that no Pod is
+// waiting for a node.
 func (w *world) hasCapacityToMove(pod *corev1.Pod) bool {
 	if w.team == nil {
 		return true
@@ -124,7 +130,8 @@ func (w *world) hasCapacityToMove(pod *corev1.Pod) bool {
 	return !slices.ContainsFunc(w.allPods(), isPending) && free.canStart(len(only(w.pods(), isOwn)), gpusOf(pod))
 }
 
-// mayBeReplacedForFailedStarts reports whether a Pod has failed often enough to get a stand-in if it has nowhere to go.
+// mayBeReplacedForFailedStarts reports whether p has failed to start often enough to get a replacement replica, and may
+// have no other node to move to.
 func (w *world) mayBeReplacedForFailedStarts(p *corev1.Pod) bool {
 	r := w.failing[roleReplicaOf(p)]
 	return r != nil && r.crashes >= startsBeforeAMove && !r.neverStarts && editable(w.model()).leavesFailingNodes() &&

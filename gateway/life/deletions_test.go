@@ -11,26 +11,30 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file has the part of promise 3 for deletions outside a rollout. Each reason needs evidence about the Pod that is deleted.
+// This file checks invariant 3 for deletions outside a rollout. Each deletion reason must be backed by evidence about
+// the deleted Pod.
 
-// grounds has the Pods that the manager may delete, by cause. A removal that has begun is not called off, so a Pod that is on its
-// way out keeps its cause.
+// deletionCauses holds the Pods that the manager may delete, grouped by cause. A removal is not canceled once it has
+// begun, so a Pod that is being removed keeps its cause.
 type grounds struct {
-	// recovering Pods have failed, or belong to a ServingGroup that has not been Ready since one of its Pods failed.
+	// recovering holds the Pods that have failed, or whose ServingGroup has not been Ready since one of its Pods
+	// failed.
 	recovering sets.Set[types.UID]
-	// failedGroups has these ServingGroups. A recovery that misses its deadline deletes their new Pods too.
+	// failedGroups holds the ServingGroups that have not been Ready since one of their Pods failed. A recovery that
+	// misses its deadline deletes their new Pods too.
 	failedGroups sets.Set[string]
-	// surplus Pods belong to a model or a role that has more replicas than it should have.
+	// surplus holds the Pods of a model or role that has more replicas than it should.
 	surplus sets.Set[types.UID]
-	// displaced Pods belong to a ServingGroup with a Pod on a node that is going away, or on which it cannot start.
+	// displaced holds the Pods of replacement replicas, and of ServingGroups with a Pod that is on a disrupted or
+	// cordoned node or cannot start on its node.
 	displaced sets.Set[types.UID]
-	// unplaced Pods belong to a ServingGroup that waits for a node or for quota.
+	// unplaced holds the Pods that have never served and whose ServingGroup may be waiting for a node or for quota.
 	unplaced sets.Set[types.UID]
 }
 
 func roleOf(p *corev1.Pod) string { return p.Labels[names.LabelRole] }
 
-// noteGrounds precedes each pass of the manager.
+// noteDeletionCauses updates the sets of Pods that the manager may delete. It runs before each manager pass.
 func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
 	pods := w.pods()
 	keep := func(before sets.Set[types.UID], holds func(*corev1.Pod) bool) sets.Set[types.UID] {
@@ -62,7 +66,8 @@ func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
 	}
 }
 
-// forgetRecoveredGroups ends the failure of each ServingGroup that has all its Pods again, and in which all of them are Ready.
+// forgetRecoveredGroups removes a ServingGroup from failedGroups once it has all of its Pods again and they are all
+// Ready.
 func (w *world) forgetRecoveredGroups(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) {
 	if w.failedGroups.Len() == 0 {
 		return
@@ -85,7 +90,8 @@ func (w *world) isOnCordonedNode(p *corev1.Pod) bool {
 	return node != nil && node.Spec.Unschedulable
 }
 
-// isSurplus gets the Pods that no scale-down is removing yet.
+// isSurplus reports whether a scale-down may remove pod, because the model is scaling to zero or has too many
+// ServingGroups or replicas of pod's role. pods are the Pods that no scale-down is removing yet.
 func (w *world) isSurplus(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pod *corev1.Pod) bool {
 	groups, ofRole := replicasOf(pods).Insert(replicaOf(pod)), sets.New(pod.Labels[names.LabelRoleID])
 	for _, p := range pods {
@@ -97,7 +103,8 @@ func (w *world) isSurplus(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod,
 	return w.maySleep() || groups.Len() > int(*ms.Spec.Replicas) || i < 0 || ofRole.Len() > int(*ms.Spec.Template.Roles[i].Replicas)
 }
 
-// whyNeedless returns "" if there is a cause for deleting a Pod.
+// whyNeedless explains why the manager should not have deleted pod for the given reason. It returns "" if the deletion
+// is justified.
 func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, reason string) string {
 	unless := func(hasCause bool, why string) string {
 		if hasCause {
@@ -115,7 +122,7 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		}
 		return unless(w.surplus.Has(pod.UID), "neither the model nor its role has too many replicas")
 	case "StandIn":
-		// A replacement also takes over from a ServingGroup that has already lost the Pod on that node.
+		// A replacement also takes over from a ServingGroup that has already lost its Pod on the disrupted node.
 		return unless(w.displaced.Has(pod.UID) || w.recovering.Has(pod.UID), "no Pod of its ServingGroup has to leave its node")
 	case "MakeRoom", "Withheld", "Quota", "Regroup", "Reschedule":
 		return unless(w.unplaced.Has(pod.UID), "it has served, or its ServingGroup has all its nodes")

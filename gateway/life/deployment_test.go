@@ -17,17 +17,17 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// deployment stands in for Kubernetes' controllers of a Deployment and its ReplicaSets.
+// deployment simulates the Kubernetes Deployment and ReplicaSet controllers for the Deployment of a VLLMService.
 type deployment struct {
-	// sets are in the order of their age.
+	// sets holds the ReplicaSets, oldest first.
 	sets   []*replicaSet
 	newest *replicaSet
-	// generation and replicas are those of the Deployment in the last round.
+	// generation and replicas are the values that the Deployment had in the last round.
 	generation int64
 	replicas   int
-	// refusal is the error for a Pod that could not be created in the last round.
+	// createErr is the error from a failed Pod creation in the last round, or nil.
 	refusal error
-	// shrankAt is when the replicas were last lowered.
+	// shrankAt is when the Deployment's replica count was last lowered.
 	shrankAt time.Time
 }
 
@@ -35,9 +35,9 @@ type replicaSet struct {
 	hash     string
 	template *corev1.PodTemplateSpec
 	replicas int
-	// maxTotal is the Deployment's replicas plus its maxSurge when the set was last resized.
+	// maxTotal is the Deployment's replicas plus its maxSurge at the time when this ReplicaSet was last resized.
 	maxTotal int
-	// pods are those that neither terminate nor have failed, the first to remove first.
+	// pods holds the Pods that are neither terminating nor finished, in the order in which a scale-down deletes them.
 	pods  []*corev1.Pod
 	ready int
 }
@@ -77,7 +77,7 @@ func (w *world) runDeployment() {
 	w.reportDeployment()
 }
 
-// reportDeployment writes the status, which Kubernetes does as soon as a Pod changes.
+// reportDeployment updates the Deployment's status, which Kubernetes does as soon as a Pod changes.
 func (w *world) reportDeployment() {
 	d, c := named[*appsv1.Deployment](w.store, w.name), &w.deployment
 	if d == nil || d.Generation != c.generation {
@@ -102,8 +102,9 @@ func (c *deployment) findNewest(d *appsv1.Deployment) {
 	c.sets = append(c.sets, c.newest)
 }
 
-// scale follows the function of that name in Kubernetes' pkg/controller/deployment/sync.go. If no set has replicas, Kubernetes sees
-// no scaling event, and the rollout creates the Pods.
+// scale distributes a changed replica count over the ReplicaSets, like the function of the same name in Kubernetes'
+// pkg/controller/deployment/sync.go. If no ReplicaSet has replicas, Kubernetes sees no scaling event, and the rollout
+// creates the Pods.
 func (c *deployment) scale(d *appsv1.Deployment) {
 	c.replicas = int(*d.Spec.Replicas)
 	active := slices.DeleteFunc(slices.Clone(c.sets), func(set *replicaSet) bool { return set.replicas == 0 })
@@ -119,7 +120,8 @@ func (c *deployment) scale(d *appsv1.Deployment) {
 	}
 }
 
-// scaleInProportion ignores which Pods are Ready. Among sets of equal size, the newest grows first and the oldest shrinks first.
+// scaleInProportion resizes the ReplicaSets proportionally so that they total maxTotal replicas, regardless of which
+// Pods are Ready. Among sets of equal size, the newest grows first and the oldest shrinks first.
 func scaleInProportion(sets []*replicaSet, maxTotal int) {
 	toAdd := maxTotal
 	for _, set := range sets {
@@ -203,7 +205,7 @@ func (c *deployment) roll(limits *appsv1.RollingUpdateDeployment) {
 	}
 	c.newest.resize(min(c.replicas, max(c.newest.replicas, c.replicas+surge-old)), c.replicas+surge)
 	needed := c.replicas - unavailable
-	// Old Pods that are not Ready go first, as far as the others will be enough once they are.
+	// Old Pods that are not Ready are deleted first, as long as the remaining Pods will be enough once they are Ready.
 	spare := old + c.newest.ready - needed
 	for _, set := range c.old() {
 		n := max(0, min(spare, set.replicas-set.ready))

@@ -18,13 +18,15 @@ import (
 
 const draftFlag = "--spec-model"
 
-// setDraft gives a model with weights the draft NAME or NAME@REVISION, or none for "".
+// setDraft sets the draft model for speculative decoding to NAME or NAME@REVISION, or removes it if draft is "". It
+// changes only a vLLM model that has spec.weights.
 func (m manifest) setDraft(draft string) {
 	if *m.weights == nil || !m.isVLLM() {
 		return
 	}
 	if name, revision, _ := strings.Cut(draft, "@"); name != "" {
-		// The tokenizer stays while the draft changes, and is not in the order of the status.
+		// The tokenizer entry stays while the draft model changes, and the list is not in the same order as in the
+		// status.
 		(*m.weights).Additional = []workloadv1alpha1.AdditionalWeights{{Model: "Org/tokenizer"}, {Model: name, Revision: revision}}
 		m.setFlag(draftFlag, name)
 		return
@@ -39,8 +41,9 @@ func (m manifest) lacksDraft() bool {
 	return *m.weights != nil && slices.ContainsFunc((*m.weights).Additional, func(a workloadv1alpha1.AdditionalWeights) bool { return a.Model == missingWeights })
 }
 
-// resolveOnHub returns the commits of a Job's model and of its additional repositories, or nil if the hub lacks a repository.
-// Each branch has moved before each download.
+// resolveOnHub simulates the Hugging Face Hub for a download Job. It returns the commits of the model and of its
+// additional repositories, or nil if a repository does not exist. A branch resolves to a different commit for every
+// Job.
 func resolveOnHub(job *batchv1.Job, request download.Request) (commits []string) {
 	for _, r := range append([]download.Repository{{Model: request.Model, Revision: request.Revision}}, request.Additional...) {
 		switch {
@@ -55,10 +58,11 @@ func resolveOnHub(job *batchv1.Job, request download.Request) (commits []string)
 	return commits
 }
 
-// commitPrefix begins all commits of a repository, so that a mix-up shows.
+// commitPrefix returns the prefix shared by all simulated commits of a repository, so that a commit from the wrong
+// repository can be detected.
 func commitPrefix(model string) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(model))) }
 
-// hubLink is a repository that the engine of a Pod finds offline.
+// hubLink identifies a downloaded Hugging Face repository that a Pod's engine can find by name while offline.
 type hubLink struct{ Model, Revision, Commit string }
 
 func hubLinksOf(pod *corev1.PodSpec) (links []hubLink) {
@@ -70,7 +74,8 @@ func hubLinksOf(pod *corev1.PodSpec) (links []hubLink) {
 	return links
 }
 
-// checkDrafts has promise 12: each Pod finds the draft that its flags name, at the commit that the first Pod with it has got.
+// checkDrafts checks invariant 12: every Pod finds the draft model that its flags name, at the same commit as the first
+// Pod that used this draft model.
 func (w *world) checkDrafts() {
 	for _, p := range w.pods() {
 		links := hubLinksOf(&p.Spec)

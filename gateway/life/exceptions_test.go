@@ -2,7 +2,8 @@ package life_test
 
 import "github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 
-// These are the exceptions to the promises. TestLives prints how often each applies. The number is that of the promise.
+// These are the accepted exceptions to the invariants. Each description begins with the number of its invariant in the
+// package comment. TestLives prints how often each exception applies.
 var (
 	adapterOfOldPods   = invariantexceptions.New("01 Ready: old Pods that load adapters may lack an adapter that the flags add")
 	serverShutsDown    = invariantexceptions.New("01 Ready: the server of a name shuts down during a rollout")

@@ -9,34 +9,42 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// This file checks GPU failures during model swapping, where promises 5 and 10 meet:
-//   - A requested ModelServing that keeps failing on a broken GPU gets a healthy node, if free GPUs or idle models provide one.
-//   - A model excludes only the nodes on which it has failed itself, only for a while, and its new Pods stay off these nodes.
-//   - A model that fails everywhere displaces working models once without a delay, and after that only with a growing backoff.
+// This file checks GPU failures during model swapping, where invariants 5 and 10 overlap:
+//
+//   - A requested ModelServing that keeps failing on a broken GPU gets a healthy node, if free GPUs or idle models can
+//     provide one.
+//   - A model excludes only the nodes on which it has failed itself, and only for a limited time. Its new Pods stay off
+//     these nodes.
+//   - A model that fails everywhere displaces working models once without a delay, and after that only with a growing
+//     backoff.
 
 const (
-	// exclusionLimit is how long a model may exclude a node after its last failure there. Its move is recorded when it scales to
-	// zero, which can be one restart delay of the kubelet later.
+	// exclusionLimit is how long a model may exclude a node after its last failure there. It exceeds an hour because
+	// the move is recorded when the model scales to zero, which can be one kubelet restart delay after the failure.
 	exclusionLimit = time.Hour + 6*time.Minute
-	// startsBeforeASwap allows for one failed startup that the manager does not see.
+	// startsBeforeASwap is the number of failed startups on a node after which a model must get a healthy node. It
+	// allows for one failed startup that the manager does not see.
 	startsBeforeASwap = 3
 )
 
-// nodeFailures is what the checks have seen of a model's crashes on each node.
+// nodeFailures records a model's crashes on each node, and its attempts to leave these nodes, for the checks in this
+// file.
 type nodeFailures struct {
-	// failedStartsOn counts the failed startups since the model last served or was edited. lastCrashOn is never cleared.
+	// failedStartsOn counts the failed startups on each node since the model last served or was edited. lastCrashOn, in
+	// contrast, is never cleared.
 	failedStartsOn map[string]int
 	lastCrashOn    map[string]time.Time
-	// strandedFor is how long the model could have had a healthy node.
+	// strandedFor is how long the model has been failing on a broken GPU although it could have had a healthy node.
 	strandedFor time.Duration
-	// retries counts how often working models were swapped out so that it could leave a node. retriedAt is the last such time.
+	// retries counts how often working models were swapped out so that this model could leave a node. retriedAt is when
+	// that last happened.
 	retries   int
 	retriedAt time.Time
 	// mayWaitUntil is when the longest backoff that Gangway may apply to the next retry ends.
 	mayWaitUntil time.Time
 }
 
-// brokenGPUFeatures are drawn for each model, with the given probability.
+// brokenGPUFeatures lists the optional features of the models in drawBrokenGPUs, each with its probability.
 var brokenGPUFeatures = []feature{
 	{name: "recovers-in-place", kind: modelServing, percent: 60},
 	{name: "surge", kind: modelServing, percent: 40},
@@ -47,7 +55,8 @@ var brokenGPUFeatures = []feature{
 	{name: "holds-a-minute", percent: 20},
 }
 
-// drawBrokenGPUs creates more models than GPUs, breaks a GPU or a model, and then requests the models one after another.
+// drawBrokenGPUs generates a team life that creates more models than there are GPUs, breaks a GPU or a model, and then
+// requests the models one after another.
 func drawBrokenGPUs(random *rand.Rand) life {
 	capacity := pick(random, "nodes=1+1", "nodes=1+1", "nodes=1+1+1", "nodes=1+1+1", "nodes=2+1", "nodes=1+1+1 quota=2", "nodes=1+1+1 queue=2")
 	script := life{teamOfModels + " " + capacity + pick(random, "", " packs") + pick(random, "", " ignores-preferences")}
@@ -73,7 +82,8 @@ func drawBrokenGPUs(random *rand.Rand) life {
 	return append(script, "wait 3m", "repair-gpus")
 }
 
-// noteCrashOn is called before an engine exits.
+// noteCrashOn records a crash on p's node, and a failed startup if p is not Ready. It is called just before the engine
+// exits.
 func (m *member) noteCrashOn(p *corev1.Pod) {
 	m.lastCrashOn[p.Spec.NodeName] = m.now
 	if !isReady(p) {
@@ -86,7 +96,8 @@ func (m *member) mayExclude(node string) bool {
 	return hasCrashed && m.Since(at) <= exclusionLimit && editable(m.model()).leavesFailingNodes()
 }
 
-// checkExclusion follows each pass of the leader.
+// checkExclusion checks that the model excludes only nodes on which it has recently failed, and that it stays off these
+// nodes. It runs after each pass of the control plane's leader.
 func (m *member) checkExclusion() {
 	for _, node := range m.turn().Excluded() {
 		isThere := func(p *corev1.Pod) bool { return p.Spec.NodeName == node && isPlaced(p) }
@@ -99,7 +110,8 @@ func (m *member) checkExclusion() {
 	}
 }
 
-// checkRetry is called when a working model is swapped out so that m can leave a node.
+// checkRetry checks that m respects its backoff between attempts to leave a failing node. It is called when victim, a
+// working model, is swapped out for such an attempt.
 func (m *member) checkRetry(victim *member) {
 	if m.retriedAt.Equal(m.now) || len(m.failedStartsOn) == 0 {
 		return // The swap has several victims, or it only avoids a node that failed before the model last served.
@@ -110,7 +122,8 @@ func (m *member) checkRetry(victim *member) {
 	m.retries, m.retriedAt, m.mayWaitUntil = m.retries+1, m.now, m.now.Add(backOff(m.failedTurns+1))
 }
 
-// checkStranding follows each round.
+// checkStranding checks that a model which keeps failing on a broken GPU gets an available healthy node within
+// swapTime. It runs after each round.
 func (m *member) checkStranding(elapsed time.Duration) {
 	switch {
 	case !m.isOwedHealthyNode():

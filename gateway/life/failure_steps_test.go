@@ -11,12 +11,13 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// In these failures, Kubernetes takes minutes to detect a lost node, and the scheduler prefers the node with the broken GPU.
-// Request retries are mocked. In a prefill/decode pair, only the decode server fails requests.
+// This file defines the features and steps for failures that probes do not detect.
 
-// This file has the scripts for failures that a probe does not see.
+// In these failures, Kubernetes takes minutes to detect a lost node, and the scheduler prefers the node with the broken
+// GPU. Request retries are mocked. In a prefill/decode pair, only the decode server fails requests.
 
-// failureFeatures add to the features of a model, and come after them.
+// failureFeatures returns the additional model features for lives with failures. They are applied after the general
+// features.
 func failureFeatures(w *world) []feature {
 	return []feature{
 		// Without this feature, all Pods share a node.
@@ -29,10 +30,11 @@ func failureFeatures(w *world) []feature {
 	}
 }
 
-// whichPod has the arguments of the steps that strike the node of a Pod.
+// whichPod lists the arguments of the steps that disrupt a Pod's node. "one" selects the first Pod, and "last" the last
+// Pod.
 var whichPod = []string{"one", "last"}
 
-// failureSteps are drawn only for the lives with failures.
+// failureSteps returns the steps that the generator uses only in lives with failures.
 func failureSteps() []step {
 	return []step{
 		{"edit", 6, failingVersions, (*world).edit},
@@ -58,7 +60,8 @@ func failureSteps() []step {
 	}
 }
 
-// withFailures puts a failure in the place of each second step, and gives the model requests.
+// withFailures turns script into a life with failures. It adds failure features and a request load, and replaces about
+// half of the steps with failure steps.
 func withFailures(script life, random *rand.Rand) life {
 	header := strings.Fields(script[0])
 	for _, f := range failureFeatures(nil) {
@@ -79,7 +82,8 @@ func withFailures(script life, random *rand.Rand) life {
 	return mixed
 }
 
-// onNode returns a step that strikes the node of the first or the last Pod whose kubelet runs.
+// onNode returns a step function that calls inject for the node of the first or last Pod whose kubelet is still
+// reporting. story is the transcript line, with %s for the node's name.
 func onNode(story string, strike func(w *world, node string)) func(*world, string) {
 	return func(w *world, which string) {
 		pods := only(w.pods(), func(p *corev1.Pod) bool {
@@ -118,7 +122,8 @@ func (w *world) cordon(node string) {
 	w.addTaint(node, corev1.TaintNodeUnschedulable, corev1.TaintEffectNoSchedule)
 }
 
-// announce gives a node the taint of a tool in noticeTaints. Without a tool, it cordons the node.
+// announce warns that a node will be terminated, by adding the taint that noticeTaints lists for tool. If tool is
+// empty, it cordons the node instead.
 func (w *world) announce(node, tool string) {
 	if tool == "" {
 		w.cordon(node)
@@ -165,8 +170,8 @@ func (m manifest) setLeaveFailingNodes(value string) {
 	}
 }
 
-// expect states results in a kept life, where a step that does not apply would otherwise pass unnoticed. They have the form
-// NAME=NUMBER.
+// expect implements the "has" step, which asserts results of the form NAME=NUMBER, where NAME is a key of measures.
+// Scripts in testdata need it because a step that does not apply would otherwise go unnoticed.
 func (w *world) expect(results string) {
 	for result := range strings.FieldsSeq(results) {
 		name, wanted, _ := strings.Cut(result, "=")
@@ -186,6 +191,6 @@ var measures = map[string]func(*world) int{
 	"holds":           func(w *world) int { return w.holds },
 	"suspects":        func(w *world) int { return w.suspects },
 	"moves":           func(w *world) int { return w.allMoves },
-	// writes are counted from the last statement of results.
+	// "writes" counts the writes since the previous "has" step.
 	"writes": func(w *world) int { return w.version - w.expectedAt },
 }

@@ -10,17 +10,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// This file checks that model swapping is fair, which is part of promise 5:
-//   - No model starves. If every model on the GPUs that it needs is idle from time to time, it gets them within starvationLimit,
-//     even if those models are never idle at the same moment.
-//   - Waiting for a model that is never idle does little harm to the others. A model with running Pods is paused only briefly
-//     and rarely, and no request times out because GPUs are being kept for another model.
-//   - Victims are swapped out together, so a Pending Pod cannot take their GPUs one at a time.
+// This file checks that model swapping is fair, which is part of invariant 5:
 //
-// The checks measure waits and pauses from requests and Pods. They do not read the swap phase or the reservations that Gangway stores.
+//   - No model starves. If every model on the GPUs that it needs is idle from time to time, it gets them within
+//     starvationLimit, even if those models are never idle at the same moment.
+//   - Waiting for a model that is never idle does little harm to the others. A model with running Pods is paused only
+//     briefly and rarely, and no request times out because GPUs are being kept for another model.
+//   - Victims (the models that yield their GPUs) are swapped out together, so a Pending Pod cannot take their GPUs one
+//     at a time.
+//
+// The checks measure waits and pauses from requests and Pods. They do not read the swap phase or the reservations that
+// Gangway stores.
 
 const (
-	// starvationLimit allows for choosing the victims, for one period of their traffic, and for the swap itself.
+	// starvationLimit is the longest time for which a model may wait for GPUs whose models are idle from time to time.
+	// It allows for choosing the victims, for one period of their traffic, and for the swap itself.
 	starvationLimit = 3 * time.Minute
 	// confirmationTime is how long a model must stay idle, beyond its yieldSeconds, for both proxy Pods to confirm a pause.
 	confirmationTime = 3 * reactionTime
@@ -35,9 +39,9 @@ const (
 
 // fairness is what the fairness checks remember about a model.
 type fairness struct {
-	// hadServer is whether the model could serve at the end of the last round.
+	// hadServer is true if the model could serve at the end of the last round.
 	hadServer bool
-	// busySince is when the model was last idle or had no server.
+	// busySince is the start of the model's current busy period: the last time at which it was idle or had no server.
 	busySince time.Time
 	// pausableAt is like busySince, but ignores the idle periods that are too short for a pause.
 	pausableAt time.Time
@@ -47,15 +51,17 @@ type fairness struct {
 	// part of the time since then that counts against starvationLimit.
 	starvingSince time.Time
 	starvedFor    time.Duration
-	// requestedAt is the waitingSince of the wait that ended with the model's current Pods.
+	// requestedAt is the start of the wait that ended when the model got its current Pods.
 	requestedAt time.Time
 	// pausedSince is when requests began to be buffered although the model has a server.
 	pausedSince time.Time
-	// pauseDebt grows while the model is paused with buffered requests, and shrinks at other times.
+	// pauseDebt is the buffering time that counts against pauseBurst. It grows while the model is paused with buffered
+	// requests, and shrinks at other times.
 	pauseDebt time.Duration
 }
 
-// observeFairness runs after each round, before checkFairness runs for any model.
+// observeFairness updates the model's fairness state. It runs after each round, before checkFairness runs for any
+// model.
 func (m *member) observeFairness() {
 	m.hadServer = m.serves()
 	if !m.serves() || !m.isInUse() {
@@ -72,7 +78,9 @@ func (m *member) observeFairness() {
 	}
 }
 
-// noteIdlePeriod also runs just before a request ends the idle period, because no round may fall into that period.
+// noteIdlePeriod updates pausableAt if the model has no server or has been idle long enough to be paused. Besides
+// running after each round, it runs just before a request ends an idle period, because the period can fall entirely
+// between two rounds.
 func (m *member) noteIdlePeriod() {
 	if !m.serves() || min(m.Since(m.usedAt), m.Since(m.windowAt)) >= yieldTime+confirmationTime {
 		m.pausableAt = m.now
@@ -105,7 +113,7 @@ func (m *member) checkStarvation(elapsed time.Duration) {
 	}
 	switch {
 	case slices.ContainsFunc(m.team.members, wasAhead):
-		m.starvedFor = 0 // The queue has advanced.
+		m.starvedFor = 0 // A model that was ahead in the swap queue has just got nodes, so the limit starts again.
 	case slices.ContainsFunc(victims, loadsFirst), slices.ContainsFunc(m.allPods(), isTerminating):
 	case m.fitsBesideRunningPods(): // No further victim is needed, and checkWait limits the rest of the wait.
 	default:
@@ -133,7 +141,8 @@ func (m *member) intermittentVictims() (victims []*member, isOwedGPUs bool) {
 	if !m.fitsAvoiding(m.mayExclude, victims) || starvesBesideRival.Applies(m.hasRival(victims) || m.team.hasForeignRival()) {
 		return nil, false
 	}
-	// A victim whose requests time out sooner cannot be paused until the others are idle. One such victim can still go last.
+	// A victim whose requests time out sooner than maxPause allows cannot be paused until the others are idle. One such
+	// victim can still be swapped out last.
 	needsLongerHold := func(last *member) bool {
 		return !m.fitsWithout(slices.DeleteFunc(slices.Clone(victims), func(v *member) bool { return v != last && v.pauseLimit() < maxPause }))
 	}
@@ -157,7 +166,7 @@ func (m *member) checkPause(elapsed time.Duration) {
 		return other != m && other.wasWanted(servingPerPause*pauseBurst) && !other.serves()
 	})
 	switch {
-	// Gangway needs one lag to hear of the request, and another to resume the model in all proxy Pods.
+	// Gangway needs one lag period to learn of the request, and another to resume the model in all proxy Pods.
 	case m.Since(m.pausedSince) > m.pauseLimit()+2*lag:
 		m.violate("paused too long: %s has a server, but its requests have been buffered for %s", m, m.Since(m.pausedSince))
 	case m.pauseDebt > pauseBurst*time.Duration(max(1, len(waiting))):
@@ -165,7 +174,8 @@ func (m *member) checkPause(elapsed time.Duration) {
 	}
 }
 
-// checkTimeout runs when a buffered request for a model reaches holdSeconds.
+// checkTimeout checks that a request did not time out because its model was paused, or while idle models occupied the
+// GPUs that it needed. It runs when a buffered request reaches holdSeconds.
 func (m *member) checkTimeout(r *request) {
 	hold := m.sleepSettings().Hold
 	hasServer := len(m.offerFor(r.askedFor).pods) > 0 && m.serves()
@@ -187,8 +197,9 @@ func (t *team) couldSwapOutNow(victim *member) bool {
 	return slices.ContainsFunc(t.members, func(m *member) bool { return m != victim && m.wasWanted(lag) && !m.serves() && m.fitsWithout(idle) })
 }
 
-// checkVictimsStopTogether runs after the manager and before the scheduler. before has the Pods from the start of the round. When
-// a model begins to stop for a swap, every other model that is in the way must be stopping too.
+// checkVictimsStopTogether checks that when a model begins to stop for a swap, all other models whose GPUs are needed
+// are stopping too. It runs after the manager and before the scheduler. before holds the Pods from the start of the
+// round.
 func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
 	for _, victim := range t.members {
 		podsPerReplica, _ := victim.size()
@@ -196,7 +207,7 @@ func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
 		hasStopped := wasRunning && len(victim.runningPods(t.allPods())) == 0 && victim.isIdle
 		lastUse := slices.MaxFunc([]time.Time{victim.usedAt, victim.windowAt, victim.placedAt}, time.Time.Compare)
 		if !hasStopped || victim.replicas() == 0 || t.Since(lastUse) >= victim.sleepSettings().Idle {
-			continue // It has not stopped, or not for a swap.
+			continue // The model has not stopped, or it has stopped for a reason other than a swap.
 		}
 		willFit := func(m *member) bool {
 			return m != victim && m.placedReplicas() == 0 && (m.wasWanted(lag) || !m.helpedAt.IsZero()) && m.fitsBesideRunningPods()

@@ -32,11 +32,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// This file calls admission, the planners and the translator, and stores what they return.
+// This file runs Gangway's real admission checks, planners and translator, and writes their results to the simulated
+// API server.
 
 var schemas = must(admission.NewSchemas())
 
-// admit stores a model with its defaults, unless its schema or the webhook refuses it.
+// admit applies the schema's defaults to a model and stores it, unless the schema or the validating webhook rejects it.
 func (w *world) admit(model client.Object) error {
 	kind := kindOf(model)
 	u := &unstructured.Unstructured{Object: must(runtime.DefaultUnstructuredConverter.ToUnstructured(model))}
@@ -57,7 +58,8 @@ func (w *world) admit(model client.Object) error {
 	return nil
 }
 
-// runManager makes one pass, if an object has changed or the last plan has asked for it.
+// runManager runs one reconcile pass of the manager for the model, if a watched object has changed or the last plan's
+// requeue time has come. It reports whether a pass ran.
 func (w *world) runManager() (hasPlanned bool) {
 	isDue := !w.requeueAt.IsZero() && !w.now.Before(w.requeueAt)
 	if !isDue && !slices.ContainsFunc(w.writes[w.planned:], w.isWatched) {
@@ -95,8 +97,8 @@ func (w *world) runManager() (hasPlanned bool) {
 	return true
 }
 
-// isWatched reports whether a write starts a pass of the manager for the model. A change of the quota stands for the retry of a
-// refused Pod, which then comes at the worst moment for the other models.
+// isWatched reports whether a write triggers a manager pass for the model. A quota change represents the retry of a
+// rejected Pod, so that the retry comes at the worst moment for the other models.
 func (w *world) isWatched(change write) bool {
 	switch o := change.object.(type) {
 	case *corev1.Pod:
@@ -124,7 +126,8 @@ func (w *world) carryOutSequences(sequences []action.Sequence) {
 	}
 }
 
-// createPodOf creates no Pod after the first refusal of a pass, as the manager does.
+// createPodOf creates the Pod of an action and reports whether it succeeded. Like the manager, it creates no more Pods
+// in a pass after the first rejection.
 func (w *world) createPodOf(a action.Action) (isCreated bool) {
 	if len(w.faults) > 0 {
 		return false
@@ -142,10 +145,10 @@ func (w *world) carryOut(actions []action.Action) (isDone bool) {
 		o := clone(a.Object.(client.Object))
 		stored := w.find(o, o.GetName())
 		if (stored == nil) != (a.Verb == action.Create) {
-			continue // The API server refuses it, and a later pass sees why.
+			continue // The API server would reject this action, and a later pass sees why.
 		}
 		if pod, isPod := stored.(*corev1.Pod); isPod && a.Reason == deletioncost.Reason {
-			// The action has only the metadata.
+			// The action contains only the Pod's metadata.
 			pod = clone(pod)
 			deletioncost.Copy(pod, o)
 			o = pod
@@ -171,7 +174,8 @@ func (w *world) carryOut(actions []action.Action) (isDone bool) {
 	return isDone
 }
 
-// runControlPlane translates the objects as its cache has them, configures the data plane, and writes the status of the route.
+// runControlPlane translates the objects in the control plane's cache, configures the data plane with the result, and
+// writes the status of each model's route.
 func (c *cluster) runControlPlane(models []*world) {
 	c.publishEndpoints(models)
 	cached := &c.controlPlane.store
@@ -206,7 +210,8 @@ func (w *world) writeRouteStatus() {
 	}
 }
 
-// sleepConditions returns what package sleep has decided for a model of a team. Other models follow decideSleep.
+// scaleToZeroConditions returns the route conditions that say whether the model is idle. For a team member, they come
+// from package scaletozero. For other models, they reflect the result of decideScaleToZero.
 func (w *world) sleepConditions() []metav1.Condition {
 	switch {
 	case w.team != nil:
@@ -217,7 +222,8 @@ func (w *world) sleepConditions() []metav1.Condition {
 	return []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
 }
 
-// report says which drains have ended, whether a new version fails, and how the load is spread if the manager asks.
+// report builds the control plane's report to the manager. It says which draining Pods still have open requests,
+// whether a new version fails, and, if the manager has asked, how the load is spread over the Pods.
 func (w *world) report() *podreport.Report {
 	report := &podreport.Report{Draining: map[string]int{}, Failure: w.failure()}
 	for _, p := range w.pods() {

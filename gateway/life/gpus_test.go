@@ -18,14 +18,14 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// This file stands in for what limits the GPUs of a team: the nodes, a ResourceQuota, and a queue of Volcano. It does not use
-// package capacity, whose estimate is on trial.
+// This file simulates what limits a team's GPUs: the nodes, a ResourceQuota and a Volcano queue. It does not use
+// package capacity, because that package's estimates are under test.
 
 const (
 	gpu, requestedGPUs corev1.ResourceName = "nvidia.com/gpu", "requests.nvidia.com/gpu"
-	// limitName is the name of the quota and of the queue.
+	// limitName is the name of both the ResourceQuota and the Volcano queue.
 	limitName = "team"
-	// highPriority is the only PriorityClass.
+	// highPriority is the name of the only PriorityClass.
 	highPriority, highPriorityValue = "high", 1000
 )
 
@@ -58,15 +58,15 @@ func (c *cluster) queue() *schedulingv1beta1.Queue {
 	return named[*schedulingv1beta1.Queue](c.store, limitName)
 }
 
-// vacancy has the free GPUs.
+// vacancy holds the number of free GPUs on the nodes, in the quota and in the queue.
 type vacancy struct {
-	// nodes has a number for each node, in the order of their names.
+	// nodes holds the free GPUs of each node, in the order of the node names.
 	nodes        []int
 	quota, queue int
 }
 
-// vacancyBeside returns what some Pods leave free. A quota counts a Pod from its creation, and a queue from its binding until
-// its deletion begins.
+// vacancyBeside returns the GPUs that are free if only the given Pods exist. The quota counts a Pod from its creation,
+// and the queue counts it from its binding until its deletion begins.
 func (c *cluster) vacancyBeside(pods []*corev1.Pod) vacancy {
 	return c.vacancyAvoiding(func(string) bool { return false }, pods)
 }
@@ -96,7 +96,7 @@ func (c *cluster) vacancyAvoiding(avoids func(node string) bool, pods []*corev1.
 	}
 	if q := c.quota(); q != nil {
 		v.quota = count(q.Spec.Hard[requestedGPUs]) - sum(func(p *corev1.Pod) bool {
-			return !isTerminating(p) || c.Since(p.DeletionTimestamp.Time) <= gracePeriod // The quota gives up on a Pod that is stuck.
+			return !isTerminating(p) || c.Since(p.DeletionTimestamp.Time) <= gracePeriod // The quota stops counting a Pod that is stuck terminating.
 		})
 	}
 	if q := c.queue(); q != nil {
@@ -105,7 +105,8 @@ func (c *cluster) vacancyAvoiding(avoids func(node string) bool, pods []*corev1.
 	return v
 }
 
-// canSchedule reports whether the nodes and the queue have room for Pods with so many GPUs each.
+// canSchedule reports whether the nodes and the queue have capacity for the given number of Pods, each of which needs
+// gpus GPUs.
 func (v vacancy) canSchedule(pods, gpus int) bool {
 	places := 0
 	for _, free := range v.nodes {
@@ -118,7 +119,8 @@ func (v vacancy) canStart(pods, gpus int) bool {
 	return v.quota >= pods*gpus && v.canSchedule(pods, gpus)
 }
 
-// createPod stands in for the admission of priorities and quotas, and for the default of requests.
+// createPod stores a new Pod as the API server would: it enforces the quota, resolves the priority, and defaults the
+// resource requests to the limits.
 func (c *cluster) createPod(p *corev1.Pod) error {
 	if q := c.quota(); q != nil {
 		if hard, free := count(q.Spec.Hard[requestedGPUs]), c.vacancyBeside(c.allPods()).quota; free < gpusOf(p) {
@@ -137,7 +139,7 @@ func (c *cluster) createPod(p *corev1.Pod) error {
 	return nil
 }
 
-// reportLimits writes the status of the quota and of the queue.
+// reportLimits updates the GPU usage in the status of the quota and the queue.
 func (t *team) reportLimits() {
 	free := t.vacancyBeside(t.allPods())
 	if q := t.quota(); q != nil {
@@ -156,7 +158,8 @@ func (t *team) reportLimits() {
 	}
 }
 
-// schedule goes by priority and then by age. It preempts nothing.
+// schedule simulates the scheduler for a team. It binds pending Pods in order of priority and then age, and never
+// preempts.
 func (t *team) schedule() {
 	waiting := only(t.allPods(), isPending)
 	slices.SortStableFunc(waiting, func(a, b *corev1.Pod) int {
@@ -179,7 +182,7 @@ func (t *team) schedule() {
 	}
 }
 
-// lacksForGang returns how many Pods must get nodes at once, including this Pod.
+// lacksForGang returns how many Pods, including pod, must be scheduled at once to satisfy pod's PodGroup.
 func (t *team) lacksForGang(pod *corev1.Pod) int {
 	group := named[*schedulingv1beta1.PodGroup](t.store, pod.Annotations[schedulingv1beta1.KubeGroupNameAnnotationKey])
 	if group == nil {
@@ -212,7 +215,8 @@ func (t *team) bind(p *gangwaytesting.PodWrapper) {
 	}
 }
 
-// setNodes gets the GPUs of each node, as in 2+1.
+// setNodes creates or replaces nodes with the given GPU counts. For example, "2+1" means one node with two GPUs and one
+// node with one GPU.
 func (t *team) setNodes(text string) {
 	t.tell("# The nodes have %s GPUs.", text)
 	for i, gpus := range strings.Split(text, "+") {
@@ -222,7 +226,7 @@ func (t *team) setNodes(text string) {
 	}
 }
 
-// setQuota adds no quota once there are models.
+// setQuota sets the GPU limit of the ResourceQuota. It creates the quota only if the team has no models yet.
 func (t *team) setQuota(gpus string) {
 	if t.quota() == nil && len(t.members) > 0 {
 		return
@@ -236,7 +240,7 @@ func (t *team) setQuota(gpus string) {
 	t.reportLimits()
 }
 
-// setQueue adds no queue once there are models.
+// setQueue sets the GPU limit of the Volcano queue. It creates the queue only if the team has no models yet.
 func (t *team) setQueue(gpus string) {
 	if t.queue() == nil && len(t.members) > 0 {
 		return
@@ -254,7 +258,8 @@ func (t *team) addPriorityClass() {
 	t.put(&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: highPriority}, Value: highPriorityValue})
 }
 
-// setForeignPod replaces the Pod that belongs to no model. With 0 GPUs, it only deletes that Pod.
+// setForeignPod replaces the foreign Pod, which belongs to another tool and competes with the models for GPUs. If gpus
+// is "0", it only deletes that Pod.
 func (t *team) setForeignPod(gpus string) {
 	t.tell("# A Pod of another tool asks for %s GPUs.", gpus)
 	wanted := amount(gpu, int(number(gpus)))
@@ -267,7 +272,7 @@ func (t *team) setForeignPod(gpus string) {
 	}
 	t.remove(pod)
 	if gpusOf(pod) > 0 {
-		_ = t.createPod(pod) // The tool gives up if the quota is full.
+		_ = t.createPod(pod) // The other tool gives up if the quota is exhausted.
 	}
 	t.reportLimits()
 	t.noteUpset()

@@ -16,39 +16,48 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// history is what the judge of turns has seen of a model. It comes from the requests and the Pods, not from Gangway's reports.
+// history is what the swapping checks have observed about a model. It is derived from the requests and the Pods, not
+// from Gangway's reports.
 type history struct {
-	// These are the last times at which a request was being answered, was held, and went to another model.
+	// usedAt, bufferedAt and divertedAt are the last times at which a request for the model was being served, was
+	// buffered, and was diverted to another model.
 	usedAt, heldAt, divertedAt time.Time
-	// heldSince is when requests began to be buffered, apart from short breaks between retries. gaveUpAt is when such a break began.
+	// bufferedSince is when requests began to be buffered, ignoring short breaks between retries. gaveUpAt is when the
+	// last such break began.
 	heldSince, gaveUpAt time.Time
-	// placedAt is when the model got nodes after its last sleep, and loadsSince when it last had nodes but no server.
+	// placedAt is when the model got nodes after it was last scaled to zero. loadsSince is when it began its current
+	// period with nodes but without a server.
 	placedAt, loadsSince time.Time
-	// These are the last times at which a replica had nodes, a turn came, and a turn was under way.
+	// hadNodesAt, swapInBeganAt and swapInSeenAt are the last times at which a replica had nodes, a swap-in began, and
+	// a swap-in was in progress.
 	hadNodesAt, turnAt, hadTurnAt time.Time
-	// helpedAt is when others gave way for it. It is zero once the model has nodes.
+	// othersYieldedAt is when other models yielded their GPUs to this model. It is reset to zero once the model has
+	// nodes.
 	helpedAt time.Time
-	// upsetAt is the last time of an event that no estimate can foresee, and changedAt of a step for this model.
+	// disruptedAt is the time of the last event that no capacity estimate can foresee. changedAt is the time of the
+	// last script step for this model.
 	upsetAt, changedAt time.Time
-	// overdue is for how long the model could have had its turn.
+	// overdue is how long the model has waited although it could have been swapped in.
 	overdue time.Duration
 
-	// template identifies the Pods that the spec asks for. failedTurns counts the turns that may have failed with these Pods.
+	// template identifies the Pod template in the spec. failedSwaps counts the swap-ins that may have failed with this
+	// template.
 	template    string
 	failedTurns int
-	// failedAt is when the model was first seen to fail in this turn. Nobody may give way for it before barredUntil, and nobody
-	// has to before excusedUntil.
+	// failedAt is when the model was first seen to fail during this swap-in. Other models must not yield their GPUs to
+	// it before barredUntil, and do not have to before excusedUntil.
 	failedAt, barredUntil, excusedUntil time.Time
-	// failedStarts counts only the turns that the manager has declared failed.
+	// failedStarts counts only the swap-ins that the manager has declared failed.
 	failedStarts int
 
-	// sleptWith has the Pods with which the model gave way, until the user changes it.
+	// podsAtSwapOut describes the Pods that the model had when it was swapped out. It is cleared when the user changes
+	// the model.
 	sleptWith census
 
 	answered, gaveWay, advised int
 }
 
-// standing is the part of a decision that the judge reads.
+// swapDecision is the part of the control plane's swapping decision for a model that the checks read.
 type standing struct {
 	phase               swapstate.Phase
 	isAsleep, withholds bool
@@ -83,7 +92,8 @@ func (t *team) noteUpset() {
 	}
 }
 
-// noteChange follows each step for a model.
+// noteChange records that the user has changed the model, and forgets earlier failures if the Pod template is
+// different. It runs after each script step for the model.
 func (m *member) noteChange() {
 	m.team.noteUpset()
 	m.changedAt, m.sleptWith = m.now, nil
@@ -105,7 +115,7 @@ func (m *member) forgetFailures() {
 	m.failedTurns, m.failedStarts, m.failedAt, m.barredUntil, m.excusedUntil = 0, 0, time.Time{}, time.Time{}, time.Time{}
 }
 
-// backOff returns for how long nobody gives way after so many failed turns.
+// backOff returns how long no model yields its GPUs to a model after the given number of failed swap-ins.
 func backOff(turns int) time.Duration { return min(time.Hour, 5*time.Minute<<min(turns-1, 4)) }
 
 func (m *member) noteFailedTurn() {
@@ -113,7 +123,7 @@ func (m *member) noteFailedTurn() {
 	m.excusedUntil = m.now.Add(backOff(m.failedTurns))
 }
 
-// observe follows each round.
+// observe updates the model's history from its Pods and conditions. It runs after each round.
 func (m *member) observe() {
 	switch {
 	case m.isIdle, m.replicas() == 0:
@@ -122,13 +132,13 @@ func (m *member) observe() {
 	case m.serves():
 		m.loadsSince = time.Time{}
 		if m.usedAt.After(m.divertedAt) || m.Since(m.divertedAt) > lag {
-			m.divertedAt = time.Time{} // The wish is fulfilled.
+			m.divertedAt = time.Time{} // The model serves, so diverted requests no longer count as demand for a swap.
 		}
 		m.forgetFailures()
 	case m.hasPlacedReplica():
 		m.placedAt, m.loadsSince = cmp.Or(m.placedAt, m.now), cmp.Or(m.loadsSince, m.now)
 	case m.team.isCordoned():
-		m.placedAt = time.Time{} // A drain leaves the model no room to keep.
+		m.placedAt = time.Time{} // A node drain leaves the model no capacity to keep.
 	}
 	if m.standing().hasTurn() {
 		m.hadTurnAt = m.now
@@ -139,13 +149,13 @@ func (m *member) observe() {
 	isStarting := func(p *corev1.Pod) bool { return isPlaced(p) && !isReady(p) }
 	switch {
 	case m.hasPlacedReplica() && !slices.ContainsFunc(m.pods(), isStarting):
-		m.failedAt = time.Time{} // Its engines have started after all, even if it is swapped out before it gets a request.
+		m.failedAt = time.Time{} // The engines have started after all, even if the model is swapped out before it gets a request.
 	case m.asleep().Reason == swapstate.ReasonFailedToStart:
 		m.failedAt = cmp.Or(m.failedAt, m.now)
 	}
 }
 
-// size returns the Pods of a replica, and the GPUs of each Pod.
+// size returns the number of Pods in one replica, and the number of GPUs for each Pod.
 func (m *member) size() (pods, gpus int) {
 	ms := m.modelServing()
 	if ms == nil {
@@ -177,7 +187,9 @@ func (m *member) hasPlacedReplica() bool { return !m.isIdle && (m.serves() || m.
 
 func (m *member) hasHeldRequest() bool { return m.heldAt.Equal(m.now) }
 
-// wasWanted reports whether a request, its wish or a window has asked for a turn, now or up to some time ago.
+// wasWanted reports whether there was demand for the model within the given time: a buffered request, an active
+// schedule, or a request that was diverted to another model. A diverted request keeps counting for holdSeconds, and for
+// at least a minute.
 func (m *member) wasWanted(within time.Duration) bool {
 	return min(m.Since(m.heldAt), m.Since(m.windowAt)) <= within || m.Since(m.divertedAt) < max(time.Minute, m.sleepSettings().Hold)+within
 }
@@ -193,7 +205,8 @@ func (m *member) hasFailingImage() bool {
 	return editable(m.model()).neverStarts() || slices.ContainsFunc(m.pods(), fails)
 }
 
-// hasFailed reports whether a model without a server has crashed twice in one Pod, or has missed its deadline.
+// hasFailed reports whether a model whose spec can never start has nodes but no server, and has either crashed twice in
+// one Pod or missed its progress deadline.
 func (m *member) hasFailed() bool {
 	if m.loadsSince.IsZero() || !editable(m.model()).neverStarts() {
 		return false
@@ -210,23 +223,26 @@ func (m *member) hasFailed() bool {
 	return min(m.Since(m.loadsSince), m.Since(m.changedAt)) > deadline
 }
 
-// answersFor reports whether a model is the fallback of another, or shares its alias.
+// servesInPlaceOf reports whether m can serve other's requests, because it is other's fallback model or shares an alias
+// with other.
 func (m *member) answersFor(other *member) bool {
 	model := editable(other.model())
 	return m.lists(*model.fallback) || slices.ContainsFunc(list(model.aliases), m.lists)
 }
 
-// fallsBackSoonTo reports whether the requests of a model go to the other model, its fallback, before a turn can come about.
+// fallsBackSoonTo reports whether other is m's fallback model, and m's holdSeconds are so short that requests go there
+// before a swap can happen.
 func (m *member) fallsBackSoonTo(other *member) bool {
 	return other.lists(*editable(m.model()).fallback) && m.sleepSettings().Hold < time.Minute
 }
 
-// fitsWithout reports whether a replica has room once some models have gone, and all Pods that are stopping or have no node.
+// fitsWithout reports whether a replica of m fits once the models in gone have been swapped out. Terminating Pods do
+// not count, and neither do other models' pending Pods that can be withheld.
 func (m *member) fitsWithout(gone []*member) bool {
 	return m.fitsAvoiding(func(string) bool { return false }, gone)
 }
 
-// fitsAvoiding is like fitsWithout, but does not use some nodes.
+// fitsAvoiding is like fitsWithout, but ignores the nodes for which avoids returns true.
 func (m *member) fitsAvoiding(avoids func(node string) bool, gone []*member) bool {
 	return m.vacancyAvoiding(avoids, only(m.allPods(), func(p *corev1.Pod) bool {
 		owner := m.team.member(modelOf(p))
@@ -237,7 +253,8 @@ func (m *member) fitsAvoiding(avoids func(node string) bool, gone []*member) boo
 	})).canStart(m.size())
 }
 
-// keepsPendingPods reports whether a model may leave Pods waiting during the turn of another.
+// keepsPendingPods reports whether m may keep its pending Pods, instead of withholding them, while other is being
+// swapped in.
 func (m *member) keepsPendingPods(other *member) bool {
 	return !m.isIdle && (!m.takesTurns() || m.outranks(other) || m.hasReplacements())
 }
@@ -247,7 +264,8 @@ func (m *member) hasReplacements() bool {
 	return m.hasOutdatedPods() || ms != nil && len(ms.Status.StandIns)+len(ms.Status.Recoveries) > 0
 }
 
-// hasRival reports whether Pods that are never withheld wait for room, and could take what the other models leave.
+// hasCompetitor reports whether another model has Pods that wait for capacity and are never withheld, so that they
+// could take the GPUs freed by the models in gone.
 func (m *member) hasRival(gone []*member) bool {
 	return slices.ContainsFunc(m.team.members, func(other *member) bool {
 		lacksPods := other.waitsForRoom() || other.placedReplicas() < other.replicas()
@@ -255,7 +273,7 @@ func (m *member) hasRival(gone []*member) bool {
 	})
 }
 
-// hasForeignRival reports whether Pods wait that take no turns.
+// hasForeignCompetitor reports whether a Pod that does not take part in model swapping is waiting for capacity.
 func (t *team) hasForeignRival() bool {
 	pod := named[*corev1.Pod](t.store, "foreign")
 	return pod != nil && isPending(pod) || slices.ContainsFunc(t.members, func(m *member) bool { return !m.takesTurns() && m.waitsForRoom() })

@@ -18,26 +18,31 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// This file has promise 9: a version that fails requests which the old version answers is held, and no other version is. The
-// hold lasts until an edit ends it. It replaces no old replica, adds no new replica, and leaves the requests to the old Pods.
-// A VLLMService only reports such a version. That a hold causes no writes is checked by each rest.
+// This file checks invariant 9: a rollout is held if, and only if, its version fails requests that the old version
+// serves. The hold lasts until an edit ends it. During the hold, no old replica is replaced, no new replica is added,
+// and the old Pods get the requests. A VLLMService only reports such a version. Every "rest" step checks that a hold
+// causes no writes.
 
 const (
-	// enoughContradictions is twice what a hold needs, and verdictRounds is the way from the data planes to the status.
+	// enoughNewOnlyFailures is twice the number of failures on new Pods only that Gangway needs to hold a rollout.
+	// verdictRounds is how many rounds the evidence may take to get from the proxy Pods to the model's status.
 	enoughContradictions, verdictRounds = 10, 3
 )
 
-// rolloutTrial is what the judge of holds has seen since the last edit of the Pods or of holdRolloutOn.
+// rolloutAnalysis is what the checks for held rollouts have observed since the Pod template or holdRolloutOn was last
+// edited.
 type rolloutTrial struct {
 	version, holdRolloutOn string
-	// newRequests have reached a Pod of this version. The contradictions failed there, while only sound old Pods stood ready.
+	// newRequests counts the requests that reached a flawed Pod of this version. newOnlyFailures counts how many of
+	// them failed there while old Pods were available and all of these worked.
 	newRequests, contradictions int
 	overdueRounds               int
 	isHeld                      bool
-	// flawedUnits had the version when the hold began, and leaving has the ServingGroups whose replacement had begun.
+	// flawedUnits is the number of ServingGroups or role replicas that had this version when the hold began. leaving
+	// holds the ServingGroups whose removal had already begun.
 	flawedUnits int
 	leaving     sets.Set[string]
-	// hasFlawedBaseline is true if an old version that was not held has failed requests too.
+	// hasFlawedBaseline is true if an old version that was not held has also failed requests.
 	hasFlawedBaseline bool
 }
 
@@ -45,7 +50,7 @@ func revisionOf(p *corev1.Pod) string {
 	return cmp.Or(p.Labels[names.LabelRevision], p.Labels[appsv1.DefaultDeploymentUniqueLabelKey])
 }
 
-// newVersion identifies the Pods that the model rolls out.
+// newVersion returns the hash of the revision or ReplicaSet that the model is rolling out.
 func (w *world) newVersion() string {
 	if ms := w.modelServing(); ms != nil {
 		return names.RevisionHash(w.name, ms.Status.UpdateRevision)
@@ -70,8 +75,9 @@ func (w *world) flawedPods() []*corev1.Pod {
 	return only(w.pods(), func(p *corev1.Pod) bool { return !isSound(p) && w.isOfNewVersion(p) && !isTerminating(p) })
 }
 
-// flawedUnits counts what a rollout replaces as one. Such a unit never mixes versions, so a ServingGroup of the held version
-// also gives that version to the replicas that the user adds to its roles.
+// flawedUnits counts the ServingGroups, or in a role-by-role rollout the role replicas, that run a flawed new version.
+// Such a unit never mixes versions, so a ServingGroup of the held version also gives that version to the replicas that
+// the user adds to its roles.
 func (w *world) flawedUnits() int {
 	units := pool{pods: w.flawedPods(), unitOf: replicaOf}
 	if editable(w.model()).rollsRoles() {
@@ -86,7 +92,8 @@ func (w *world) noteLastResorts() {
 	}
 }
 
-// isLastResort is false for a Pod that was updated in place since the hold, because its new version gets a trial of its own.
+// isHeldPod reports whether p runs a version whose rollout was held. It is false for a Pod that was updated in place
+// since the hold, because the Pod's new version is analyzed separately.
 func (w *world) isLastResort(p *corev1.Pod) bool {
 	version, wasHeld := w.lastResorts[p.UID]
 	return wasHeld && version == revisionOf(p)
@@ -96,7 +103,8 @@ func (w *world) areLastResorts(pods []*corev1.Pod) bool {
 	return len(only(pods, w.isLastResort)) == len(pods)
 }
 
-// checkHold follows each pass of the manager.
+// checkHold checks that a rollout is held when there is enough evidence against its version, and only then, and that
+// the hold lasts. It runs after each manager pass.
 func (w *world) checkHold() {
 	m, t := editable(w.model()), &w.trial
 	if m.holdRolloutOn == nil {
@@ -106,7 +114,7 @@ func (w *world) checkHold() {
 	if t.holdRolloutOn != holdRolloutOn {
 		clear(w.lastResorts)
 	}
-	// Until its Deployment has seen an edit, the status of a VLLMService describes the version before.
+	// Until the Deployment controller has seen an edit, the status of a VLLMService describes the previous version.
 	if d := named[*appsv1.Deployment](w.store, w.name); d != nil && d.Generation != d.Status.ObservedGeneration {
 		return
 	}
@@ -132,7 +140,8 @@ func (w *world) checkHold() {
 	}
 }
 
-// retryUnchangedRoles follows an edit. The held Pods of a role that it leaves alone are part of the new version, and of its trial.
+// retryUnchangedRoles runs after an edit, and removes from heldPods the Pods of roles that the edit did not change.
+// These Pods are part of the new version, and are analyzed again with it.
 func (w *world) retryUnchangedRoles() {
 	hashes := revision.TemplateOf(w.modelServing()).RoleHashes
 	for _, p := range w.pods() {
@@ -155,7 +164,7 @@ func (w *world) beginHold() {
 		for _, removal := range m.ms.Status.Removals {
 			t.leaving.Insert(removal.Group)
 		}
-		// An update in place that has begun may go on if it replaces another failing version.
+		// An in-place update that has begun may continue if it replaces another failing version.
 		for _, update := range m.ms.Status.InPlaceUpdates {
 			awaitsImage := func(p *corev1.Pod) bool { return replicaOf(p) == update.Group && !isSound(p) && !w.isOfNewVersion(p) }
 			if slices.ContainsFunc(w.pods(), awaitsImage) {
@@ -177,13 +186,15 @@ func (w *world) checkHoldLasts() {
 	}
 }
 
-// isHeld is false as soon as the user has edited the model, since that edit may end the hold.
+// isHeld reports whether the ModelServing's rollout is held. It is false as soon as the user has edited the model,
+// because that edit may end the hold.
 func (w *world) isHeld() bool {
 	ms := w.modelServing()
 	return ms != nil && w.trial.isHeld && ms.Generation == ms.Status.ObservedGeneration
 }
 
-// checkActionInHold gets an action of the manager, and the object before it.
+// checkActionInHold checks that a manager action does not replace a working Pod while the rollout is held. stored is
+// the object before the action.
 func (w *world) checkActionInHold(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
 	if isPod && w.isHeld() && a.Verb == action.Delete && a.Reason == "Rollout" && isSound(pod) && isReady(pod) &&
@@ -192,7 +203,8 @@ func (w *world) checkActionInHold(a action.Action, stored client.Object) {
 	}
 }
 
-// checkEvictionInHold gets a Pod whose eviction passes although the model keeps one replica in a drain.
+// checkEvictionInHold checks that an eviction does not remove the last old server while the rollout is held. It is
+// called when the eviction of pod is allowed for a model that keeps one replica during a node drain.
 func (w *world) checkEvictionInHold(pod *corev1.Pod) {
 	isOldServer := func(p *corev1.Pod) bool { return isReady(p) && !isTerminating(p) && !w.isOfNewVersion(p) }
 	if old := only(w.pods(), isOldServer); w.isHeld() && slices.Equal(old, []*corev1.Pod{pod}) && slices.Contains(w.served, pod) {
@@ -200,7 +212,9 @@ func (w *world) checkEvictionInHold(pod *corev1.Pod) {
 	}
 }
 
-// noteChat gets the Pod that a chat reaches first. A name that only some versions have is no evidence.
+// noteChat counts a chat request as evidence against a flawed version, and checks that a held version gets no requests
+// that a working Pod could serve. first is the Pod that the request reaches first. A request for a name that only some
+// versions serve is not evidence.
 func (w *world) noteChat(c chat, first *corev1.Pod, got outcome) {
 	if isSound(first) || !slices.Contains(w.served, first) {
 		return

@@ -14,60 +14,71 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/invariantexceptions"
 )
 
-// judge has what the promises need to know of the past.
+// checker holds what the invariant checks remember about one model from round to round. It is embedded in world. A new
+// check keeps its state here, updates that state in a method named note..., and reports a violation by calling violate
+// from a method named check....
 type judge struct {
-	// owed are the names that have been answered, and that nothing has ended since.
+	// requiredNames holds the model names that must stay served: each has been served, and nothing has legitimately
+	// ended it since.
 	owed sets.Set[string]
-	// routed are the names that the route of the model or of its peer has had at the last check.
+	// routed holds the model names that were in the route of the model or its peer at the last check.
 	routed sets.Set[string]
-	// comparedShares counts how often both have served an alias at rest.
+	// weightComparisons counts how often the traffic split was checked, which happens when both models serve an alias
+	// at rest.
 	comparedShares int
-	// dropped are the names that an edit has taken out of the spec since the model was last at rest.
+	// dropped holds the model names that an edit has removed from the spec since the model was last at rest.
 	dropped sets.Set[string]
-	// These say what has happened since the model was last at rest.
+	// isRolling and isScaled record that a rollout may have run, and that the user has scaled the model, since the
+	// model was last at rest.
 	isRolling, isScaled bool
-	// alarm is the last message of NameNotServed which says that waiting will not help.
+	// alarm is the last NameNotServed message that claimed that waiting will not help.
 	alarm string
-	// struck are the Pods that have failed, and the others of their ServingGroups, which a recovery may stop at once.
+	// affectedByFailure holds the Pods that have failed and the other Pods of their ServingGroups. A recovery may stop
+	// these Pods immediately.
 	struck sets.Set[types.UID]
-	// served are the Pods that got requests at the last check.
+	// served holds the Pods that were receiving requests at the last check.
 	served []*corev1.Pod
-	// extraServers are the extra Pods among them. A replacement can take over and cease to be extra between two checks.
+	// extraServers holds the Pods in served for which isExtra was true at the last check. They are remembered because a
+	// replacement replica can take over, and cease to be extra, between two checks.
 	extraServers []*corev1.Pod
-	// idleAt is when the model was last seen to be idle, and editedAt when the user last changed it.
+	// idleAt is when the model was last seen to be idle, and editedAt is when the user last changed it.
 	idleAt, editedAt time.Time
-	// wantedAtRemoval has the served Pods that are on their way out, each with the model's replicas when its removal began.
+	// wantedAtRemoval maps each serving Pod that is being removed to the model's desired replica count when the removal
+	// began.
 	wantedAtRemoval map[types.UID]int32
-	// restedAt is the version of the store when the model was last healthy and at rest.
+	// restedAt is the store's version when the model was last healthy and at rest.
 	restedAt int
-	// deleted has the reason for each Pod that the manager has deleted since then.
+	// deleted holds the reason, by Pod name, for each deletion by the manager since the model was last at rest.
 	deleted map[string]string
-	// deletedFor has the reason for each Pod that the manager has ever deleted.
+	// deletedFor holds the reason for every Pod deletion by the manager during the life.
 	deletedFor map[types.UID]string
-	// replaced are all Pods that a rollout has deleted.
+	// replaced holds all Pods that a rollout has deleted.
 	replaced sets.Set[types.UID]
-	// wereLeaving are the Pods whose removal had begun when the spec changed again. It is not called off.
+	// wereLeaving holds the Pods whose removal had already begun when the spec changed again. Such a removal is not
+	// canceled.
 	wereLeaving sets.Set[types.UID]
-	// pinned has the commit that Pods get for each additional repository, by NAME@REVISION.
+	// pinned holds the commit that Pods must get for each additional repository, keyed by NAME@REVISION.
 	pinned map[string]string
-	// recordedLinks are the additional repositories of the Pods in the record of a release. Their commits are from another mock hub.
+	// recordedLinks holds the additional repositories of Pods that an earlier release recorded. Their commits come from
+	// a different mock of the Hugging Face Hub.
 	recordedLinks []hubLink
 
 	outages
 	grounds
 	trial rolloutTrial
-	// lastResorts has the Pods of versions that were held, each with that version.
+	// heldPods maps each Pod of a version whose rollout was held to that version.
 	lastResorts                     map[types.UID]string
 	holds, suspects, failedRequests int
 	starts
 	timetable
-	// aliasRounds is for how long old Pods have got a model name that a new Pod serves.
+	// aliasRounds counts the rounds in which old Pods have received requests for a model name that a new Pod already
+	// serves.
 	aliasRounds int
-	// lateRounds is for how long a stand-in has been due.
+	// lateRounds counts the rounds for which a replacement replica has been overdue.
 	lateRounds int
-	// hasDepartures says that the node of some Pod has been going away.
+	// hadNodeDisruption is true once a node disruption has affected any of the model's Pods.
 	hasDepartures bool
-	// expectedAt is the version of the store when a script last stated results.
+	// expectedAt is the store's version at the script's last "has" step.
 	expectedAt int
 }
 
@@ -90,7 +101,8 @@ func (c *cluster) violate(format string, args ...any) {
 	}
 }
 
-// noteEdit ends the names that the user has dropped. Only the name that a rename replaces lives on with its Pods.
+// noteEdit records an accepted edit. Names that the user has dropped no longer have to be served, except for the
+// model's first name: after a rename, that name must last as long as its Pods.
 func (w *world) noteEdit(before, after manifest) {
 	for i, name := range before.names() {
 		if slices.Contains(after.names(), name) {
@@ -113,7 +125,7 @@ func (w *world) noteRollout() {
 		}
 	}
 	w.isRolling = true
-	// A partition of all replicas scales the canary away, even one that a surge has brought.
+	// A partition that covers all replicas scales the canary away, even a canary that a surge created.
 	w.isScaled = w.isScaled || editable(w.model()).holdsAllReplicas()
 }
 
@@ -126,7 +138,8 @@ func (w *world) noteFailure(failed []*corev1.Pod) {
 	}
 }
 
-// checkAtRest ends the excuses of the promises.
+// checkAtRest runs when the model has stopped changing. It withdraws the exceptions that apply only during a change,
+// and checks the model without them.
 func (w *world) checkAtRest() {
 	isReady := meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady)
 	if isFalse := w.alarm != "" && isReady; !alarmWithAutoscale.Applies(isFalse && w.autoscaler != nil) && isFalse {
@@ -151,16 +164,17 @@ func (w *world) checkAtRest() {
 	w.checkNames()
 }
 
-// isOnSilentNode reports whether a Pod waits for Kubernetes to give up on its node. That takes minutes in which no object changes,
-// so the model appears to be at rest although its rollout continues afterwards.
+// isOnSilentNode reports whether p's node has stopped reporting, so that p waits for Kubernetes to give up on the node.
+// That takes minutes in which no object changes, so the model appears to be at rest although its rollout continues
+// afterwards.
 func (w *world) isOnSilentNode(p *corev1.Pod) bool { return w.machineOf(p).isSilent() }
 
-// hasGivenUp reports whether the user has left a name without Pods, by scaling or by holding a rollout back. The model must then
-// say so, unless the name has left its route.
+// hasGivenUp reports whether the user has left a model name without Pods, by scaling or by holding a rollout back. The
+// model's status must then report that, unless the name has left the route.
 func (w *world) hasGivenUp(name string, isReady bool) bool {
 	m := editable(w.model())
 	saysSo := !isReady || **m.replicas == 0
-	// Under a partition of all replicas, a canary that fails comes back with the old revision.
+	// If the partition covers all replicas, a failed canary is recreated with the old revision.
 	hasLostCanary := w.excusedNames[name] == nameOfFailedPods && m.holdsAllReplicas()
 	isScaledAway := w.excusedNames[name] == nameScaledAway || w.isScaled && !slices.Contains(m.names(), name)
 	return isScaledAway || (w.isScaled || w.isRolling || hasLostCanary) && saysSo

@@ -46,8 +46,8 @@ var scheme = kubetest.Scheme()
 
 func kindOf(o runtime.Object) schema.GroupVersionKind { return must(apiutil.GVKForObject(o, scheme)) }
 
-// kubectl runs the real commands of kubectl gangway, and answers their HTTP requests from a world. All lives share one, because
-// its discovery of the APIs takes longer than a life.
+// kubectl runs the real kubectl gangway commands, and serves their API requests from a world. All lives share one
+// instance, because API discovery takes longer than a whole life.
 type kubectl struct {
 	options *cli.Options
 	output  bytes.Buffer
@@ -66,7 +66,7 @@ func newKubectl(cacheDir string) *kubectl {
 	return k
 }
 
-// run returns what a command has printed, and whether it has succeeded.
+// run executes a kubectl gangway command against w, and returns its output and whether it succeeded.
 func (k *kubectl) run(w *world, args ...string) (output string, succeeded bool) {
 	k.world, k.options.Clock = w, w.store
 	k.output.Reset()
@@ -77,7 +77,7 @@ func (k *kubectl) run(w *world, args ...string) (output string, succeeded bool) 
 	return strings.TrimSpace(k.output.String()), code == 0
 }
 
-// servedKinds are those that the commands read.
+// servedKinds lists the kinds that the mock API server offers, which are the kinds that the commands read.
 var servedKinds = []schema.GroupVersionKind{
 	kindOf(&corev1.Pod{}), kindOf(&corev1.Service{}), kindOf(&corev1.Namespace{}), kindOf(&corev1.Node{}), kindOf(&corev1.Event{}),
 	kindOf(&corev1.PersistentVolumeClaim{}), kindOf(&corev1.ResourceQuota{}), kindOf(&corev1.LimitRange{}), kindOf(&batchv1.Job{}),
@@ -156,7 +156,7 @@ func pathOf(api schema.GroupVersion) string {
 	return "/apis/" + api.String()
 }
 
-// podGroupSchema has the fields by which the commands tell the version of Volcano.
+// podGroupSchema is an OpenAPI schema with the PodGroup fields from which the commands detect the Volcano version.
 const podGroupSchema = `{"components": {"schemas": {"PodGroup": {
 	"x-kubernetes-group-version-kind": [{"group": "scheduling.volcano.sh", "version": "v1beta1", "kind": "PodGroup"}],
 	"properties": {"spec": {"properties": {"subGroupPolicy": {}, "networkTopology": {}}}}}}}}`

@@ -23,28 +23,29 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file stands in for the scheduler, the kubelets, and the controllers of Jobs and EndpointSlices. Each thing takes one round,
-// unless the model has a pace.
+// This file simulates the scheduler, the kubelets, and the Job and EndpointSlice controllers. Every action takes one
+// round, unless the model's pace makes loading or stopping slower.
 
 const (
-	// An image with brokenTag cannot be pulled, and the hub does not have missingWeights.
+	// An image with brokenTag cannot be pulled. missingWeights is a repository that does not exist on the Hugging Face
+	// Hub.
 	brokenTag      = "-broken"
 	missingWeights = "Org/missing"
-	// An engine with crashingTag exits after crashTime, and an engine with hangingTag loads for ever.
+	// An engine with crashingTag exits after crashTime, and an engine with hangingTag never finishes loading.
 	crashingTag, hangingTag = "-crashes", "-hangs"
 	crashTime               = 20 * time.Second
 )
 
 var failingTags = regexp.MustCompile(brokenTag + "|" + crashingTag + "|" + hangingTag)
 
-// pace is how long the Pods of a model take to load, and to stop.
+// pace holds how long a model's Pods take to load and to stop.
 type pace struct{ load, stop time.Duration }
 
 func modelOf(p *corev1.Pod) string {
 	return cmp.Or(p.Labels[names.LabelModelServing], p.Labels[names.LabelVLLMService])
 }
 
-// pods returns those of the model, without those of its downloads.
+// pods returns the model's Pods, excluding the Pods of its download Jobs.
 func (w *world) pods() []*corev1.Pod {
 	return slices.DeleteFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool {
 		return modelOf(p) != w.name || p.Labels[weightsjob.Label] != ""
@@ -93,7 +94,7 @@ func (w *world) runKubelets() {
 
 func (w *world) hasStopped(p *corev1.Pod) bool {
 	if w.team == nil {
-		// An evicted Pod has a long answer to finish.
+		// An evicted Pod is finishing a long response, so it uses its whole grace period.
 		return !isEvicted(p) || !isReady(p) || !w.now.Before(p.DeletionTimestamp.Time)
 	}
 	deletedAt := p.DeletionTimestamp.Add(-time.Duration(*p.DeletionGracePeriodSeconds) * time.Second)
@@ -106,7 +107,8 @@ func (w *world) hasLoaded(p *corev1.Pod) bool {
 	return !failingTags.MatchString(p.Spec.Containers[0].Image) && (running == nil || w.Since(running.StartedAt.Time) >= w.pace.load)
 }
 
-// startContainers is also for a Pod whose image was changed in place.
+// startContainers sets the status of a Pod whose containers start, either for the first time or after an in-place image
+// update.
 func (w *world) startContainers(p *gangwaytesting.PodWrapper) {
 	image, wasRunning := p.Spec.Containers[0].Image, len(p.Status.ContainerStatuses) > 0
 	if wasRunning {
@@ -144,7 +146,8 @@ func (w *world) usedRoom() (n int) {
 	return n
 }
 
-// schedule places all waiting Pods of a ServingGroup, or none.
+// schedule simulates gang scheduling for a model outside a team: it binds either all pending Pods of a ServingGroup or
+// none of them.
 func (w *world) schedule() {
 	waiting := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return p.Spec.NodeName != "" })
 	for len(waiting) > 0 {
@@ -166,7 +169,8 @@ func (w *world) schedule() {
 	}
 }
 
-// runDownloads gives each Job a Pod that has ended, and deletes the Pods of deleted Jobs.
+// runDownloads simulates the download Jobs. It gives each Job a Pod that has already finished, and deletes the Pods of
+// deleted Jobs.
 func (c *cluster) runDownloads() {
 	jobs := all[*batchv1.Job](c.store)
 	for _, p := range all[*corev1.Pod](c.store) {
@@ -203,7 +207,8 @@ func (c *cluster) endedPodOf(job *batchv1.Job) *corev1.Pod {
 	}
 }
 
-// publishEndpoints gives the Service of each model an EndpointSlice for each of its Pods.
+// publishEndpoints simulates the EndpointSlice controller. It gives each model's Service one EndpointSlice for each
+// selected Pod.
 func (c *cluster) publishEndpoints(models []*world) {
 	var wanted []*discoveryv1.EndpointSlice
 	for _, m := range models {

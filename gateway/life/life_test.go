@@ -1,34 +1,69 @@
-// Package life_test simulates the life of a model, in which the features of Gangway meet: admission, the planners, the
-// control plane's view of servers and names, the data plane's choice among them, the autoscaler, and the commands of kubectl
-// gangway. All of these are the real code. Kubernetes and the engines are stand-ins.
+// Package life_test simulates the lifecycle of a model, to find bugs that appear only when Gangway's features are
+// combined. It runs the real code for admission, the planners, the control plane's view of servers and model names, the
+// proxy's choice among them, the autoscaler, and kubectl gangway. Kubernetes and the engines are mocks, and time is
+// simulated.
 //
-// No life has an expected result. These promises are the judge, and one violation fails:
+// # How the simulation works
 //
-//  1. Each name and alias that a Ready model lists is answered, or wakes it, unless the model has zero replicas (names_test.go).
-//  2. A name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or are scaled away by the
-//     user (names_test.go, outages_test.go).
-//  3. A Pod is deleted only for a cause that the user would name (deletions_test.go), and kubectl gangway plan foretells what a
-//     rollout replaces (causes_test.go).
-//  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
-//     and resume, an edit that never starts and its undo (round_trips_test.go).
-//  5. Models that share GPUs are swapped in when requested, and none is swapped out needlessly (swapping_test.go). No model starves
-//     (fairness_test.go). Advice ends a wait (advice_test.go).
-//  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not (choice_test.go).
-//  7. A model with open requests keeps its servers, beyond what the budget of its rollout allows (servers_test.go).
-//  8. Afterwards, all is as before: each server that works gets requests, and no drain or record is left (afterwards_test.go).
-//  9. A version that fails requests which the old version answers is held, and no other version is (holds_test.go). A single
-//     Pod that fails them is blamed instead of its version (suspects_test.go).
-//  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go). If it shares GPUs,
-//     an idle model is swapped out for it (failing_nodes_test.go).
-//  11. A replica whose node is going away gets its stand-in at once, within maxSurge (replacements_test.go).
-//  12. Each Pod finds the draft that its flags name, and no edit, undo or failure moves the draft's commit (drafts_test.go).
-//  13. During a window of its autoscaler, a model has the window's replicas, and is awake or asks for its turn (schedules_test.go).
+// A life is one scenario, written as a short script. Its first line creates a model with some features, and each
+// further line is a step, such as an edit or a node failure:
 //
-// exceptions_test.go lists the exceptions to these promises.
+//	ModelServing alias surge
+//	edit image=v0.36.1
+//	rounds 3
+//	lose one
+//	rest
 //
-// A new feature is an entry of features in models_test.go, or of steps in steps_test.go. team_steps_test.go has both for
-// models that share GPUs, and failure_steps_test.go for failing versions, GPUs and nodes. Stale caches and failed writes are left
-// to the simulation in package plan.
+// TestLives generates a life from each seed (generator_test.go), and lives.live runs it in a new world (world_test.go).
+// Time advances in rounds. In each round, the manager, the control plane, the mock Kubernetes components and the
+// clients all act, and the invariants are checked in between. A model is at rest when no object has changed for
+// quietRounds. Every life ends by repairing all failures and checking that the model recovers.
+//
+// Some lives add a peer, which is a second model for shared aliases and fallbacks (peer_test.go). Others run a team,
+// which is a set of models that share a few GPUs through model swapping (team_test.go).
+//
+// If a check fails, TestLives shrinks the script and prints it with the equivalent kubectl commands. Save the script in
+// testdata to make it a regression test.
+//
+// # Invariants
+//
+// A generated life has no expected result. Instead, it fails on the first violation of these invariants:
+//
+//  1. Every name and alias that a Ready model lists is served or triggers a cold start, unless the model has zero
+//     replicas (names_test.go).
+//  2. A name that is served stays served until the user drops it, a rollout ends it, or its Pods fail or are scaled
+//     away by the user (names_test.go, outages_test.go).
+//  3. A Pod is deleted only for a cause that the user would recognize (deletions_test.go), and kubectl gangway plan
+//     predicts what a rollout replaces (causes_test.go).
+//  4. A round trip restores names, revisions and replicas. The round trips are scaling to zero and a cold start,
+//     swapping out and in, setting zero replicas and back, pausing and resuming, and undoing an edit that never starts
+//     (round_trips_test.go).
+//  5. Models that share GPUs are swapped in when requested, and none is swapped out needlessly (swapping_test.go). No
+//     model starves (fairness_test.go). Following the advice of kubectl gangway why ends a wait (advice_test.go).
+//  6. With a second model, traffic weights and fallbacks work as the specs say, or else a model reports that they do
+//     not (choice_test.go).
+//  7. A model with open requests loses no more servers than its rollout budget allows (servers_test.go).
+//  8. Once all failures have ended, every working server gets requests, and no drain or status record is left over
+//     (afterwards_test.go).
+//  9. A rollout is held if, and only if, its version fails requests that the old version serves (holds_test.go). If
+//     only a single Pod fails them, the Pod is blamed instead of its version (suspects_test.go).
+//  10. A replica leaves a node on which it cannot start, and moves at most three times (moves_test.go). If its model
+//     shares GPUs, an idle model is swapped out for it (failing_nodes_test.go).
+//  11. A replica on a disrupted node gets a replacement replica immediately, within maxSurge (replacements_test.go).
+//  12. Every Pod finds the draft model that its flags name, and no edit, undo or failure changes the draft model's
+//     commit (drafts_test.go).
+//  13. While a schedule window of its autoscaler is active, a model has the window's replicas, and is running or
+//     waiting to be swapped in (schedules_test.go).
+//
+// The accepted exceptions to these invariants are in exceptions_test.go.
+//
+// # Extending the simulation
+//
+// Add a manifest setting to features in models_test.go, and a user action or an event to steps in steps_test.go. The
+// features and steps for teams are in team_steps_test.go and team_generator_test.go, and those for failing versions,
+// GPUs and nodes are in failure_steps_test.go. To add an invariant, write a check that calls violate, keep its state in
+// checker, and call it from world.round, world.rest or team.round. Stale caches and failed writes are covered by the
+// simulation in package plan instead.
 package life_test
 
 import (
@@ -67,20 +102,23 @@ var (
 
 const (
 	stepsOfALife = 6
-	// Some lives have open requests from their start, and some lives of a ModelServing begin with a canary.
+	// busyPercent is the percentage of lives that have open requests from the beginning. canaryPercent is the
+	// percentage of ModelServing lives that begin with a canary.
 	busyPercent, canaryPercent = 30, 20
 )
 
-// A life is a script. Its first line is the model or the team, and each other line a step with its argument.
+// life is the script of one scenario. Its first line describes the model or the team, and every other line is the name
+// of a step followed by its argument. The files in testdata have the same format.
 type life []string
 
-// lives has what all lives share.
+// lives generates, runs and shrinks lives. Its fields are expensive to create, so all lives share them.
 type lives struct {
 	kubectl *kubectl
 	records records
 }
 
-// recorded is read once for all tests, because that takes as long as ten lives.
+// recorded caches the models that earlier releases have recorded. They are read once for all tests, because reading
+// them takes as long as ten lives.
 var recorded records
 
 func newLives(t *testing.T) lives {
@@ -91,7 +129,8 @@ func newLives(t *testing.T) lives {
 	return lives{newKubectl(t.TempDir()), recorded}
 }
 
-// TestLives prints the shortest life that it finds for each kind of violation. Keep that in testdata.
+// TestLives runs one generated life for each seed. For each kind of violation, it prints the shortest failing script
+// that it finds. Save that script in testdata.
 func TestLives(t *testing.T) {
 	l, count, began := newLives(t), *seeds, time.Now()
 	if testing.Short() {
@@ -148,11 +187,12 @@ func TestLivesThatHaveFailed(t *testing.T) {
 	}
 }
 
-// A failure can be replayed and shrunk only if its seed decides everything, down to the order of the writes.
+// TestASeedGivesOneRun checks that the simulation is deterministic. A failure can be replayed and shrunk only if its
+// seed determines everything, down to the order of the writes.
 func TestASeedGivesOneRun(t *testing.T) {
 	l := newLives(t)
 	for n := range max(2, *seeds/300) {
-		// Several models give maps the most entries, whose order could leak into a run.
+		// Use lives with several models, because their maps have the most entries, and map order could leak into a run.
 		random := rand.New(rand.NewPCG(*seed+n, 0))
 		script := drawTeam(random)
 		if n%2 == 0 {
@@ -171,7 +211,8 @@ func TestASeedGivesOneRun(t *testing.T) {
 	}
 }
 
-// The soak runs TestLives with the default flags, so these must produce every kind of model, feature and step.
+// TestTheSoakDrawsEveryKindOfLife checks that the default flags generate every kind of model, feature and step, because
+// the soak test runs TestLives with these defaults.
 func TestTheSoakDrawsEveryKindOfLife(t *testing.T) {
 	const firstSeedOfSoak, count = 1000000, 3000
 	l, drawn := newLives(t), sets.New[string]()
@@ -249,8 +290,8 @@ func (l lives) drawModel(random *rand.Rand) life {
 	return script
 }
 
-// drawCanary gives some replicas a name that the others lack. A pause, an autoscaler and a further edit follow in any order,
-// because they would hardly ever meet by chance.
+// drawCanary generates steps that give some replicas a model name that the others lack. A pause, an autoscaler and a
+// further edit follow in random order, because they would hardly ever be combined by chance.
 func drawCanary(header []string, random *rand.Rand) life {
 	script := life{"edit " + pick(random, "partition=1", "partition=50%") + "," + pick(random, "rename=second", "adapter=lora-math"), "rest"}
 	autoscale := "autoscale model"
@@ -282,7 +323,8 @@ func drawPause(random *rand.Rand) string {
 	return pick(random, "rest", "rest", "rest", "rounds 0", fmt.Sprint("rounds ", 1+random.IntN(8)))
 }
 
-// live returns the world at the end of a life, or at its first violation. isAccepted is false if admission refuses the model.
+// live runs a script in a new cluster, and returns the world at the end of the script or at its first violation.
+// isAccepted is false if admission rejects a new model.
 func (l lives) live(script life) (w *world, isAccepted bool) {
 	w = newCluster(l.kubectl).newWorld("")
 	defer func() {
@@ -328,7 +370,8 @@ func kindOfViolation(err error) string {
 	return kind
 }
 
-// shrink removes the steps and the features without which a life still fails in the same way.
+// shrink minimizes a failing script. It removes every step and feature without which the script still causes the same
+// kind of violation.
 func (l lives) shrink(script life, kind string) life {
 	try := func(candidate life) {
 		if w, _ := l.live(candidate); w.violation != nil && kindOfViolation(w.violation) == kind {

@@ -17,22 +17,23 @@ import (
 	"github.com/gangway-serving/gangway/plan/rollout"
 )
 
-// manifest points to the fields that users edit, in a model of either kind.
+// manifest points to the fields that users edit in a ModelServing or a VLLMService, so that features and steps can
+// handle both kinds with the same code.
 type manifest struct {
 	client.Object
-	// Either ms or v is nil.
+	// Exactly one of ms and v is set.
 	ms       *workloadv1alpha1.ModelServing
 	v        *aiinfrav1alpha1.VLLMService
 	replicas **int32
 	weights  **workloadv1alpha1.WeightsSpec
-	// models, aliases, weight, fallback and holdRolloutOn are nil without a gatewayRef.
+	// models, aliases, weight, fallback and holdRolloutOn are nil if the model has no gatewayRef.
 	models, aliases         **[]string
 	weight                  **int32
 	fallback, holdRolloutOn *string
 	containers              []container
 }
 
-// container is the engine in one template.
+// container points to the editable fields of the engine container in one Pod template.
 type container struct {
 	role  string
 	image *string
@@ -61,7 +62,7 @@ func editable(o client.Object) manifest {
 	return m
 }
 
-// pods yields each template of a ModelServing.
+// pods iterates over the entry and worker Pod templates of a ModelServing, each with its role.
 func (m manifest) pods() func(func(*workloadv1alpha1.Role, *corev1.PodSpec) bool) {
 	return func(yield func(*workloadv1alpha1.Role, *corev1.PodSpec) bool) {
 		for i := range m.ms.Spec.Template.Roles {
@@ -75,7 +76,8 @@ func (m manifest) pods() func(func(*workloadv1alpha1.Role, *corev1.PodSpec) bool
 	}
 }
 
-// engines yields the first container of each template of a ModelServing.
+// engines iterates over the engine containers of a ModelServing. The engine is the first container of each Pod
+// template.
 func (m manifest) engines() func(func(*workloadv1alpha1.Role, *corev1.Container) bool) {
 	return func(yield func(*workloadv1alpha1.Role, *corev1.Container) bool) {
 		for role, pod := range m.pods() {
@@ -86,7 +88,7 @@ func (m manifest) engines() func(func(*workloadv1alpha1.Role, *corev1.Container)
 	}
 }
 
-// mount gives each engine of a ModelServing a volume at /mnt/NAME.
+// mount adds a volume to every Pod template of a ModelServing, and mounts it in the engine container at /mnt/NAME.
 func (m manifest) mount(name string, source corev1.VolumeSource) {
 	for _, pod := range m.pods() {
 		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: *source.DeepCopy()})
@@ -112,7 +114,7 @@ func setList(field **[]string, names []string) {
 	}
 }
 
-// names returns the models and aliases.
+// names returns the model names in the gatewayRef, followed by the aliases.
 func (m manifest) names() []string { return slices.Concat(list(m.models), list(m.aliases)) }
 
 func (m manifest) isVLLM() bool { return strings.HasPrefix(*m.containers[0].image, "vllm/") }
@@ -161,12 +163,13 @@ func (m manifest) addArgument(arg string) {
 func (c container) setTag(tag string) {
 	repository, _, _ := strings.Cut(*c.image, ":")
 	if strings.HasSuffix(repository, "/sglang") {
-		tag = strings.Replace(tag, "v0.", "v1.", 1) // The tags in scripts are vLLM's, and would be a downgrade for SGLang.
+		tag = strings.Replace(tag, "v0.", "v1.", 1) // Scripts use vLLM's version numbers, which would be a downgrade for SGLang.
 	}
 	*c.image = repository + ":" + tag
 }
 
-// adapter returns the name and the folder of the adapter in the flags, or "".
+// adapter returns the name and folder of the LoRA adapter in the --lora-modules flag, or empty strings if the flag is
+// not set.
 func (m manifest) adapter() (name, folder string) {
 	for _, arg := range *m.containers[0].args {
 		if module, isModule := strings.CutPrefix(arg, "--lora-modules="); isModule {
@@ -176,7 +179,8 @@ func (m manifest) adapter() (name, folder string) {
 	return name, folder
 }
 
-// rename gives the model another name, wherever the manifest has it.
+// rename changes the model's first name everywhere in the manifest. If keepsAlias is true, the old name becomes an
+// alias.
 func (m manifest) rename(name string, keepsAlias bool) {
 	if m.models == nil {
 		return
@@ -202,7 +206,7 @@ func (m manifest) setWeights(model string) {
 	switch {
 	case *m.weights != nil:
 		(*m.weights).Model, (*m.weights).Revision = model, ""
-	case model == missingWeights: // Only a download notices that.
+	case model == missingWeights: // Only a download would notice that the weights are missing.
 	case m.v != nil:
 		m.v.Spec.ModelPath = model
 	default:
@@ -236,7 +240,8 @@ func (m manifest) setPort(port int32) {
 	}
 }
 
-// strategy returns that of a ModelServing, with a rollingUpdateConfiguration.
+// strategy returns a ModelServing's rollout strategy, after adding the strategy and its rollingUpdateConfiguration if
+// they are missing.
 func (m manifest) strategy() *workloadv1alpha1.RolloutStrategy {
 	spec := &m.ms.Spec
 	if spec.RolloutStrategy == nil {
@@ -273,7 +278,8 @@ func (m manifest) partitionOf(roleName string) *intstr.IntOrString {
 	return m.strategy().RollingUpdateConfiguration.Partition
 }
 
-// maxUnavailable returns the budget for ServingGroups, or for the Pods of a VLLMService. It is nil if the manifest has none.
+// maxUnavailable returns the rollout budget for the ServingGroups of a ModelServing, or for the Pods of a VLLMService.
+// It returns nil if the manifest does not set one.
 func (m manifest) maxUnavailable() *intstr.IntOrString {
 	switch {
 	case m.ms != nil:
@@ -281,7 +287,7 @@ func (m manifest) maxUnavailable() *intstr.IntOrString {
 	case m.v.Spec.Strategy == nil:
 		return nil
 	case m.v.Spec.Strategy.RollingUpdate == nil:
-		return new(intstr.FromString("100%")) // The type is Recreate.
+		return new(intstr.FromString("100%")) // The strategy type is Recreate.
 	}
 	return m.v.Spec.Strategy.RollingUpdate.MaxUnavailable
 }
@@ -303,7 +309,7 @@ func (m manifest) turnsDrainsOff() bool {
 	return ptr.Equal(cmp.Or(ref.MaxDrainSeconds, ref.DrainSeconds), new(int32(0)))
 }
 
-// holdsAllReplicas reports whether the partition leaves no replica for the newest revision.
+// holdsAllReplicas reports whether the partition covers all replicas, so that none gets the newest revision.
 func (m manifest) holdsAllReplicas() bool {
 	if m.ms == nil {
 		return false

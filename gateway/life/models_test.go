@@ -16,11 +16,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// The kinds of models, as the first word of a life.
+// The kinds of model that a script can begin with, as its first word.
 const (
 	modelServing = "ModelServing"
 	vllmService  = "VLLMService"
-	// stored is followed by a model that a release has recorded.
+	// stored begins a life with a model that an earlier release has recorded. The second word names that model.
 	stored = "stored"
 )
 
@@ -32,17 +32,19 @@ const (
 		image: "vllm/vllm-openai:v0.36.0", modelPath: Org/a, modelName: first, resources: {limits: {nvidia.com/gpu: 1}}}}`
 )
 
-// feature is something that a new model can have.
+// feature is an optional setting of a new model. A script lists the names of its features after the model's kind, and
+// add applies the setting to the manifest.
 type feature struct {
 	name string
-	// kind is empty for both.
+	// kind limits the feature to ModelServings or VLLMServices. It is empty if the feature applies to both.
 	kind string
-	// percent of the models have it.
+	// percent is the percentage of generated models that have the feature.
 	percent int
 	add     func(manifest)
 }
 
-// features are added in this order.
+// features lists the general model features. The generator applies them in this order, so a feature can build on
+// earlier ones.
 var features = []feature{
 	{"pair", modelServing, 30, func(m manifest) {
 		roles := &m.ms.Spec.Template.Roles
@@ -59,7 +61,7 @@ var features = []feature{
 			pair.Protocol = workloadv1alpha1.ProtocolSGLang
 		}
 	}},
-	// kubectl gangway serve writes these for a user's own weights.
+	// kubectl gangway serve generates the next two configurations for a user's own weights.
 	{"own-bucket", modelServing, 8, func(m manifest) {
 		m.setWeights("s3://models/a")
 		for _, c := range m.engines() {
@@ -70,7 +72,7 @@ var features = []feature{
 		m.setWeights("/mnt/weights/a")
 		m.mount("weights", corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "tuned", ReadOnly: true}})
 	}},
-	// Gangway cannot see which variables such a Secret sets.
+	// Gangway cannot see which variables a Secret in envFrom sets.
 	{"env-from", "", 35, func(m manifest) {
 		secret := corev1.EnvFromSource{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "hub"}}}
 		if m.v != nil {
@@ -114,7 +116,7 @@ var features = []feature{
 			*c.env = append(*c.env, corev1.EnvVar{Name: "VLLM_ALLOW_RUNTIME_LORA_UPDATING", Value: "true"})
 		}
 	}},
-	// kubectl gangway serve writes this for a LoRA repository. Clients cannot ask for the base model.
+	// kubectl gangway serve generates this configuration for a LoRA repository. Clients cannot request the base model.
 	{"only-an-adapter", modelServing, 12, func(m manifest) {
 		if !m.isVLLM() {
 			return
@@ -131,7 +133,7 @@ var features = []feature{
 			pod.InitContainers = []corev1.Container{{Name: "adapter", Image: server.Image, Command: []string{"python3", "-c", "pass"}, VolumeMounts: server.VolumeMounts}}
 		}
 	}},
-	// What a namespace with Pod Security and a LimitRange asks for also shapes Gangway's init containers.
+	// The settings required in a namespace with Pod Security and a LimitRange also affect Gangway's init containers.
 	{"for-a-strict-namespace", modelServing, 15, func(m manifest) {
 		for _, pod := range m.pods() {
 			pod.SecurityContext = &corev1.PodSecurityContext{RunAsNonRoot: new(true), RunAsUser: new(int64(1000))}
@@ -198,7 +200,7 @@ func withWeights(place workloadv1alpha1.WeightsSpec) func(manifest) {
 	}
 }
 
-// newModel returns a model of a kind with some features.
+// newModel returns a model of the given kind, with the features named in with. It panics if a name is not in known.
 func newModel(kind string, with []string, known []feature) client.Object {
 	text, model := plainModelServing, client.Object(&workloadv1alpha1.ModelServing{})
 	if kind == vllmService {

@@ -13,34 +13,35 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// This file has promise 10: a replica leaves a node on which it has failed to start three times, if its revision has served
-// before. It moves at most three times until it serves, and never if the user has switched that off. A held version
-// counts as unproven.
+// This file checks invariant 10: a replica leaves a node on which it has failed to start three times, if its revision
+// has served before. It moves at most three times until it serves, and never if the user has turned moves off. A held
+// version counts as unproven.
 
 const startsBeforeAMove, maxMoves = 3, 3
 
-// starts is what the judge of moves has seen of the engines.
+// startups is what the checks for moves off failing nodes have observed about the engines' startups.
 type starts struct {
 	haveServed sets.Set[types.UID]
-	// servedRevisions have had a replica whose Pods were all Ready for minReadySeconds.
+	// servedRevisions holds the revisions that have had a replica whose Pods were all Ready for minReadySeconds.
 	servedRevisions sets.Set[string]
-	// failing has the role replicas that have crashed since they last served.
+	// failing holds the role replicas that have crashed since they last served.
 	failing  map[string]*failingReplica
 	allMoves int
 	lastMove lastMove
-	// lackingBeforePlan is the number of Pods that had no node after the last pass of the scheduler.
+	// lackingBeforePlan is the number of Pods that had no node after the last scheduler pass.
 	lackingBeforePlan int
 }
 
 type failingReplica struct {
 	revision    string
 	neverStarts bool
-	// failedOn has the nodes on which a Pod has crashed by itself, and not because of its worker.
+	// failedOn holds the nodes on which a Pod of the replica has crashed by itself, and not because its worker did.
 	failedOn sets.Set[string]
-	// needless counts the crashes of each Pod since the last move of any replica, as far as nothing has stood in the way of a move.
+	// needless counts, by Pod name, the crashes since the last move of any replica during which nothing prevented a
+	// move.
 	needless       map[string]int
 	crashes, moves int
-	// earlierMoves is the part of moves that an earlier replica with the same name may have made.
+	// earlierMoves is how many of the moves may have been made by an earlier replica with the same name.
 	earlierMoves int
 }
 
@@ -48,7 +49,7 @@ func (m manifest) leavesFailingNodes() bool {
 	return m.ms != nil && ptr.Deref(m.ms.Spec.Template.LeaveFailingNodes, m.ms.Spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
 }
 
-// noteServers follows the kubelets.
+// noteServers records which Pods and revisions have served. It runs after the kubelets in each round.
 func (w *world) noteServers() {
 	pods := w.pods()
 	w.forgetSupersededMoves(pods)
@@ -81,7 +82,8 @@ func (w *world) failingReplicaOf(p *corev1.Pod) *failingReplica {
 	return w.failing[name]
 }
 
-// forgetReplacedRevisions follows an edit. A revision that another has replaced is unproven again if the edit returns to it.
+// forgetReplacedRevisions runs after an edit, and removes from servedRevisions the revisions that have been replaced.
+// Such a revision is unproven again if the edit returns to it.
 func (w *world) forgetReplacedRevisions() {
 	for revision := range w.servedRevisions {
 		hasIt := func(p *corev1.Pod) bool { return revisionOf(p) == revision }
@@ -91,8 +93,8 @@ func (w *world) forgetReplacedRevisions() {
 	}
 }
 
-// forgetStarts gets a Pod that a scale-down removes. If it is the only canary and is down, nothing shows any more that its
-// revision has served.
+// forgetStartups forgets the failed startups of a Pod that a scale-down removes. If the Pod is the only canary and is
+// down, no evidence remains that its revision has served, so that is forgotten too.
 func (w *world) forgetStarts(pod *corev1.Pod) {
 	delete(w.failing, roleReplicaOf(pod))
 	hasItsRevision := func(p *corev1.Pod) bool {
@@ -103,8 +105,8 @@ func (w *world) forgetStarts(pod *corev1.Pod) {
 	}
 }
 
-// forgetSupersededMoves discounts the moves of each role replica whose place other replicas have taken. A later replica with the same
-// name is a new one, and can move three times again.
+// forgetSupersededMoves discounts the moves of each role replica that other replicas have superseded. A later replica
+// with the same name is a new replica, and may move three times again.
 func (w *world) forgetSupersededMoves(pods []*corev1.Pod) {
 	ms := w.modelServing()
 	if ms == nil || len(w.failing) == 0 {
@@ -124,7 +126,8 @@ func (w *world) forgetSupersededMoves(pods []*corev1.Pod) {
 	}
 }
 
-// noteCrash gets a Pod before its engine exits. A crash of an engine that serves is no failed start.
+// noteCrash counts a failed startup of p, and checks that its replica is moved before too many of them. It is called
+// just before the engine exits. A crash of a serving engine does not count as a failed startup.
 func (w *world) noteCrash(p *corev1.Pod) {
 	if isReady(p) && !isWorker(p) {
 		return
@@ -139,13 +142,15 @@ func (w *world) noteCrash(p *corev1.Pod) {
 		return
 	}
 	r.needless[p.Name]++
-	// The margin is for a worker, whose crash under requests looks like a failed start, and for the back-off of a recovery.
+	// The margin allows for a worker, whose crash under load looks like a failed startup, and for the backoff of a
+	// recovery.
 	if r.needless[p.Name] > startsBeforeAMove+2 {
 		w.violate("no move: Pod %s has failed to start %d times on %s, beside nodes that work", p.Name, r.needless[p.Name], p.Spec.NodeName)
 	}
 }
 
-// couldMove reports whether a move would mend a Pod, and no other replica may be moving.
+// couldMove reports whether Gangway should be able to fix pod by moving it to another node, and no other replica might
+// be moving.
 func (w *world) couldMove(pod *corev1.Pod) bool {
 	works := func(node *corev1.Node) bool { return *w.machine(node.Name) == machine{} }
 	mayBeMoving := func(p *corev1.Pod) bool {
@@ -158,14 +163,15 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 
-// checkMoves follows each pass of the manager. Only the status tells a move from another recovery.
+// checkMoves checks the moves that the manager has just begun, and runs after each manager pass. It reads them from the
+// status, because nothing else distinguishes a move from other recoveries.
 func (w *world) checkMoves() {
 	begun := 0
 	for _, record := range w.modelServing().Status.FailedStarts {
 		replica, n := record.Group+"/"+record.RoleID, len(record.Moves)
 		switch {
 		case n == 0 || !record.Moves[n-1].Time.Time.Equal(w.now):
-		case w.team != nil && w.isIdle: // A swap has taken the replica off its node. checkExclusion checks what follows from that.
+		case w.team != nil && w.isIdle: // A swap has taken the replica off its node. checkExclusion checks the consequences.
 			if r := w.failing[replica]; r != nil {
 				r.moves, r.earlierMoves = n, 0
 				clear(r.needless)
@@ -203,7 +209,8 @@ func (w *world) checkMove(replica, node string) {
 		w.violate("endless moves: %s leaves %s after %d moves in vain", replica, node, r.moves)
 	case moveBlamesEither.Applies(r.moves == 0 && w.modelServing().Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone &&
 		slices.ContainsFunc(own, isWorker) && slices.ContainsFunc(own, isThere)):
-		// An entry and its worker then restart independently, and docs/recovery.md has the limit that the first move can blame either node.
+		// An entry Pod and its worker then restart independently, so the first move can blame either node.
+		// docs/recovery.md documents this limit.
 	case !r.failedOn.Has(node):
 		w.violate("wrong node: %s leaves %s, and has failed because of %v", replica, node, sets.List(r.failedOn))
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// listed returns the names of the spec and of the route.
+// listed returns the model names that are in the spec or in the route.
 func (w *world) listed() sets.Set[string] {
 	return w.routedNames().Insert(editable(w.model()).names()...)
 }
@@ -31,8 +31,8 @@ func (w *world) routedNames() sets.Set[string] {
 	return all
 }
 
-// checkNames has promise 2: a name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or
-// are scaled away by the user.
+// checkNames checks invariant 2: a model name that is served stays served until the user drops it, a rollout ends it,
+// or its Pods fail or are scaled away by the user.
 func (w *world) checkNames() {
 	m := editable(w.model())
 	w.noteStoppingPods()
@@ -45,12 +45,12 @@ func (w *world) checkNames() {
 		}
 		switch {
 		case nameOfHeldPods.Applies((isServed || isLost) && w.areLastResorts(w.lastServers[name])):
-			w.owed.Delete(name) // Pods that fail requests are the first to go, even with a name of their own.
+			w.owed.Delete(name) // Pods that fail requests are deleted first, even if only they serve a name.
 		case isLost && got.wakes && w.isIdle:
 			w.excusedNames[name] = nameWakes
 		case aliasOfUnstarted.Applies(isLost && w.standsForUnstartedName(name) && w.Since(w.editedAt) <= 2*roundTime):
 		case nameTakenByPeer.Applies(isLost && w.hasLostToPeer(name)):
-			w.owed.Delete(name) // checkSharedNames follows it from here.
+			w.owed.Delete(name) // From here on, checkSharedNames tracks the name.
 		case adapterTakenByPeer.Applies(isLost && isAlias && w.hasLostAdapterToPeer()):
 			w.owed.Delete(name)
 		case isLost && w.hasServerFor(name, got):
@@ -69,14 +69,15 @@ func (w *world) checkNames() {
 	}
 }
 
-// endsOldName reports whether a rollout may end a name that the user has dropped. An edit reaches no Pod before its weights are
-// there, so the earlier rollout continues until then.
+// endsOldName reports whether a rollout may end a name that the user has dropped. An edit does not reach any Pod before
+// its weights are downloaded, so the earlier rollout continues until then.
 func (w *world) endsOldName(m manifest, name string) bool {
 	return !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)) || w.dropped.Has(name) && m.lacksWeights()
 }
 
-// checkPromotedAliases follows each pass of the manager. An alias that has become the name of a ModelServing reaches the old
-// Pods only until a new Pod serves it, because the old Pods may have other weights.
+// checkPromotedAliases checks an alias that has become a ModelServing's own name. Requests for it may reach the old
+// Pods only until a new Pod serves it, because the old Pods may have different weights. It runs after each manager
+// pass.
 func (w *world) checkPromotedAliases() {
 	m := editable(w.model())
 	isLate := func(name string) bool {
@@ -95,20 +96,23 @@ func (w *world) checkPromotedAliases() {
 	}
 }
 
-// standsForUnstartedName reports whether the route still gives an alias a name that a second rename has dropped before any Pod had
-// it. docs/models.md has the limit that the alias then fails until the manager has written the route.
+// standsForUnstartedName reports whether the route still resolves alias to a name that a second rename dropped before
+// any Pod had that name. The alias then fails until the manager has updated the route. docs/models.md documents this
+// limit.
 func (w *world) standsForUnstartedName(alias string) bool {
 	name := w.match(alias).rules.Model
 	hasName := func(p *corev1.Pod) bool { return engineOf(&p.Spec).knows(name) }
 	return name != "" && !slices.Contains(list(editable(w.model()).models), name) && !slices.ContainsFunc(w.pods(), hasName)
 }
 
-// hasFoundRoom reports whether a Deployment that had stalled in a full cluster serves its new name, because it has shrunk.
+// hasFoundCapacity reports whether a VLLMService whose Deployment had stalled in a full cluster serves its new name,
+// because the Deployment has shrunk.
 func (w *world) hasFoundRoom(m manifest) bool {
 	return m.v != nil && w.isFull && w.ask(m.names()[0]).failure == ""
 }
 
-// hasServerFor reports whether a Pod that the manager has selected for requests could answer a name that fails.
+// hasServerFor reports whether a Pod that the manager has selected for requests could serve name, although requests for
+// it fail with the outcome got.
 func (w *world) hasServerFor(name string, got outcome) bool {
 	return slices.ContainsFunc(got.pods, func(p *corev1.Pod) bool { return slices.Contains(w.servers(), p) }) || slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
 		isSelected := p.Labels[names.LabelServing] == names.EntryValue || p.Labels[names.LabelVLLMService] != ""
@@ -121,12 +125,12 @@ func (w *world) hasEndingServerFor(name string) bool {
 	return w.hasOutdatedPods() && slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).shutsDown() && engineOf(&p.Spec).knows(name) })
 }
 
-// checkReady has promise 1: each name that a Ready model lists is answered, or wakes it. It is for the moment at which the
-// manager has seen all objects as they are.
+// checkReady checks invariant 1: every name that a Ready model lists is served or triggers a cold start. It must run
+// right after a manager pass, when the manager has seen the current state of all objects.
 //
-// The exception is an adapter in the flags of an engine that also loads adapters while it runs. Nothing tells the manager whether
-// an old Pod finds that adapter. docs/models.md has that limit. It also has the limit that such an engine gets the
-// names of other revisions while their servers are ending.
+// The exception is an adapter in the flags of an engine that also loads adapters at runtime, because the manager cannot
+// know whether an old Pod finds that adapter. docs/models.md documents this limit. It also documents that such an
+// engine gets requests for the names of other revisions while their servers are shutting down.
 func (w *world) checkReady() {
 	ready := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionReady)
 	if ready == nil || ready.ObservedGeneration != w.model().GetGeneration() {

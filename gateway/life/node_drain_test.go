@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 )
 
-// This file stands in for kubectl drain, and for the records of the webhook for evictions. The verdict on an eviction is the real code.
+// This file simulates kubectl drain, and the status records that the eviction webhook writes. Real code decides whether
+// an eviction is allowed.
 
 const (
 	drainedNode    = "node-0"
@@ -55,7 +56,7 @@ func isEvicted(p *corev1.Pod) bool {
 	return slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Reason == evictionReason })
 }
 
-// evictFrom tries once to evict each Pod of the model on a node.
+// evictFrom makes one attempt to evict each of the model's Pods on a node.
 func (w *world) evictFrom(node string) {
 	var refused []string
 	for _, p := range only(w.podsOn(node), isPlaced) {
@@ -82,7 +83,8 @@ func (w *world) refusesEviction(pod *corev1.Pod) bool {
 	return !verdict.Allowed
 }
 
-// recordRefusals renews the record before it expires.
+// recordRejections records the rejected evictions in status.drains, as the eviction webhook does. It renews the record
+// once a minute, before the record expires.
 func (w *world) recordRefusals(node string, pods []string) {
 	ms := w.modelServing()
 	if len(ms.Status.Drains) > 0 && w.Since(ms.Status.Drains[0].Time.Time) < time.Minute {
@@ -93,7 +95,7 @@ func (w *world) recordRefusals(node string, pods []string) {
 	w.put(ms)
 }
 
-// isDrainRenewed reports whether the last round has written nothing but such records.
+// isDrainRenewed reports whether the only writes in the last round were renewals of the records in status.drains.
 func (t *team) isDrainRenewed() bool {
 	return !slices.ContainsFunc(t.writes[t.roundBegan:], func(w write) bool {
 		ms, isModel := w.object.(*workloadv1alpha1.ModelServing)

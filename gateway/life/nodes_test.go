@@ -16,33 +16,37 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// This file stands in for machines that fail, and for Kubernetes' controllers of nodes, taints and orphaned Pods.
+// This file simulates machines that fail, and the Kubernetes controllers for nodes, taints and orphaned Pods.
 
 const (
-	// nodeCount is for a single model. A team sets its own nodes.
+	// nodeCount is the number of nodes in a life without a team. A team's script sets its own nodes.
 	nodeCount = 5
-	// A silent node is unreachable after monitorTime, and its Pods are deleted after a further tolerationTime.
+	// A node that stops reporting is marked unreachable after monitorTime, and its Pods are deleted after a further
+	// tolerationTime.
 	monitorTime, tolerationTime = 50 * time.Second, 5 * time.Minute
-	// orphanTime is how long Pods outlast their Node.
+	// orphanTime is how long Pods remain after their Node is deleted.
 	orphanTime               = time.Minute
 	noticeTime, shutdownTime = 2 * time.Minute, 30 * time.Second
 )
 
-// noticeTaints announce that a node goes away.
+// noticeTaints holds the taint with which each tool announces that a node will be terminated.
 var noticeTaints = map[string]string{
 	"karpenter": "karpenter.sh/disrupted", "aws": "aws-node-termination-handler/spot-itn", "gke": "cloud.google.com/impending-node-termination",
 }
 
-// machine is what has happened to a node, whether Kubernetes knows it or not. The zero value works.
+// machine is the true state of a node, whether or not Kubernetes knows about it. The zero value is a healthy machine.
 type machine struct {
 	hasBrokenGPU, isCordoned, isTainted bool
-	// sparesServers is true if the broken GPU fails only the engines that are starting.
+	// sparesServers is true if the broken GPU affects only engines that are starting, and not running servers.
 	sparesServers bool
-	// isContested is true once something has waited for the surge, GPUs or quota of a replica on the tainted node.
+	// isContested is true once something has waited for the surge, GPUs or quota that a replica on this tainted node
+	// occupies.
 	isContested bool
-	// isOff is false for a silent machine that has only lost the API server.
+	// isOff is true if the machine has lost power. It is false for a machine that has only lost its connection to the
+	// API server.
 	isOff bool
-	// Each of these times is zero before its event.
+	// Each of these times is zero until its event happens: a termination notice, the start of a shutdown, the kubelet's
+	// last report, Kubernetes marking the node unreachable, and the deletion of the Node.
 	noticedAt, shutdownAt, silentAt, unreachableAt, deletedAt time.Time
 }
 
@@ -77,7 +81,8 @@ func (c *cluster) hasLostNetwork() bool {
 	return lost >= 3 && 2*lost > len(all[*corev1.Node](c.store))
 }
 
-// hasLasted is false for an event that has not happened.
+// hasLasted reports whether at least d has passed since an event. It returns false if since is zero, which means that
+// the event has not happened.
 func (c *cluster) hasLasted(since time.Time, d time.Duration) bool {
 	return !since.IsZero() && c.Since(since) >= d
 }
@@ -124,12 +129,14 @@ func (w *world) podsOn(node string) []*corev1.Pod {
 	return only(w.pods(), func(p *corev1.Pod) bool { return p.Spec.NodeName == node })
 }
 
-// openNodes are the nodes that the scheduler uses. It knows nothing of a broken GPU, or of a machine that has just gone.
+// openNodes returns the nodes that the scheduler may use. The scheduler does not know about a broken GPU, or about a
+// machine that has only just failed.
 func (c *cluster) openNodes() []*corev1.Node {
 	return slices.DeleteFunc(all[*corev1.Node](c.store), func(node *corev1.Node) bool { return node.Spec.Unschedulable || len(node.Spec.Taints) > 0 })
 }
 
-// chooseNode follows the preferences of a Pod. Among equal nodes, it takes a node with a broken GPU, which is always free.
+// chooseNode picks the node that best matches p's preferred node affinity. Among equally good nodes, it picks one with
+// a broken GPU, because such a GPU is always free.
 func (w *world) chooseNode(p *corev1.Pod) string {
 	crowd := func(node *corev1.Node) int {
 		switch {
@@ -150,7 +157,7 @@ func preference(p *corev1.Pod, node *corev1.Node) int64 {
 	return must(nodeaffinity.NewPreferredSchedulingTerms(affinity.PreferredDuringSchedulingIgnoredDuringExecution)).Score(node)
 }
 
-// runNodes lets the troubles of the machines take their course.
+// runNodes advances all node failures by one round, including Kubernetes' reactions to them.
 func (w *world) runNodes() {
 	if !w.hasNodeTroubles() {
 		return
@@ -198,7 +205,8 @@ func (w *world) switchOff(node string) {
 	w.noteFailure(w.podsOn(node))
 }
 
-// markUnreachable leaves the containers of the Pods as the kubelet last reported them.
+// markUnreachable does what the node controller does when a node stops reporting. The Pods become not Ready, but their
+// container statuses stay as the kubelet last reported them.
 func (w *world) markUnreachable(node string) {
 	w.machine(node).unreachableAt = w.now
 	w.setNotReady(node, corev1.ConditionUnknown, "NodeStatusUnknown", "Kubelet stopped posting node status.")
@@ -222,7 +230,8 @@ func (w *world) endTolerations(node *corev1.Node) {
 	}
 }
 
-// endPodsForShutdown lets a Pod succeed if its engine had no request to finish.
+// endPodsForShutdown terminates the model's Pods on a node that shuts down. A Pod succeeds if its engine had no request
+// to finish, and fails otherwise.
 func (w *world) endPodsForShutdown(node string) {
 	for _, p := range w.podsOn(node) {
 		w.changePod(p, func(p *gangwaytesting.PodWrapper) {
@@ -239,7 +248,8 @@ func (w *world) endPodsForShutdown(node string) {
 	}
 }
 
-// disrupt deletes a Pod as Kubernetes does on its own or for an eviction.
+// disrupt starts deleting p with a DisruptionTarget condition, as Kubernetes does for an eviction or on its own
+// initiative.
 func (w *world) disrupt(p *corev1.Pod, reason string) {
 	w.noteFailure([]*corev1.Pod{p})
 	w.changePod(p, func(p *gangwaytesting.PodWrapper) {
@@ -254,11 +264,11 @@ func (c *cluster) setCondition(p *corev1.Pod, kind corev1.PodConditionType, stat
 	p.Status.Conditions = append(p.Status.Conditions, corev1.PodCondition{Type: kind, Status: status, Reason: reason, LastTransitionTime: metav1.NewTime(c.now)})
 }
 
-// repairNodes ends the troubles of all machines. The engines on a machine that was off start again.
+// repairNodes makes all machines healthy again. The engines on a machine that was off restart.
 func (w *world) repairNodes() {
 	if w.failsEverywhere {
 		w.failsEverywhere = false
-		w.noteRollout() // A rollout that has waited for its engines goes on.
+		w.noteRollout() // A rollout that was waiting for its engines continues.
 	}
 	for _, node := range slices.Sorted(maps.Keys(w.machines)) {
 		m := w.machine(node)
@@ -273,7 +283,7 @@ func (w *world) repairNodes() {
 		}
 		*m = machine{}
 		w.put(newNode(node))
-		w.noteRollout() // A rollout that has waited for the node goes on.
+		w.noteRollout() // A rollout that was waiting for the node continues.
 	}
 	w.reportDeployment()
 }

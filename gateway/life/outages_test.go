@@ -11,19 +11,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file decides when a name may fail under promise 2. Each Pod that last served the name must have stopped for a reason that
-// the user accepts. What happens to other Pods does not excuse the name.
+// This file decides when requests for a model name may fail under invariant 2. Every Pod that last served the name must
+// have stopped for a reason that the user accepts, which the code calls an excuse. What happens to other Pods does not
+// excuse the name.
 
-// outages is what the judge of names remembers about Pods.
+// outages is what checkNames remembers about Pods, to decide whether the outage of a model name is acceptable.
 type outages struct {
-	// lastServers has the Pods that could get a name when it was last served.
+	// lastServers holds, for each model name, the Pods that could get its requests when it was last served.
 	lastServers map[string][]*corev1.Pod
-	// excusedNames has the names that are failing for an accepted reason. An entry ends when the name is served again, or when the
-	// model is healthy and at rest.
+	// excusedNames holds the names that are failing for an accepted reason. An entry is removed when the name is served
+	// again, or when the model is healthy and at rest.
 	excusedNames map[string]*invariantexceptions.Exception
-	// excusedPods has the Pods that are stopping or gone for an accepted reason other than a failure.
+	// excusedPods holds the Pods that are stopping or gone for an accepted reason other than a failure.
 	excusedPods map[types.UID]excusedPod
-	// seenPods are the Pods at the last check.
+	// seenPods holds the model's Pods at the last check.
 	seenPods []*corev1.Pod
 }
 
@@ -32,7 +33,8 @@ type excusedPod struct {
 	excuse *invariantexceptions.Exception
 }
 
-// noteStoppingPods judges a Pod when it begins to stop, because the model may wake or grow again before the Pod is gone.
+// noteStoppingPods records the excuse for each Pod as soon as the Pod begins to stop, because the model may be
+// activated or scaled up again before the Pod is gone.
 func (w *world) noteStoppingPods() {
 	pods := w.pods()
 	for _, p := range slices.Concat(w.seenPods, pods) {
@@ -51,7 +53,8 @@ func (w *world) noteStoppingPods() {
 	w.seenPods = pods
 }
 
-// removalReason returns why the manager stops a Pod of a ModelServing, or "".
+// removalReason returns the reason for which the manager is stopping p. It returns "" if the manager is not stopping p,
+// or if the model is not a ModelServing.
 func (w *world) removalReason(p *corev1.Pod) string {
 	ms := w.modelServing()
 	if ms == nil {
@@ -82,7 +85,7 @@ func (w *world) excuseForStopping(p *corev1.Pod, reason string) *invariantexcept
 	m := editable(w.model())
 	isScaledDown, isReplaced := reason == "ScaleDown", reason == "Rollout"
 	if m.v != nil {
-		// A scale-down during a rollout takes a second pass of the manager.
+		// A scale-down during a rollout takes a second manager pass.
 		isScaledDown, isReplaced = w.Since(w.deployment.shrankAt) <= 2*roundTime, revisionOf(p) != w.newVersion()
 	}
 	switch {
@@ -93,14 +96,16 @@ func (w *world) excuseForStopping(p *corev1.Pod, reason string) *invariantexcept
 	case isReplaced && m.allowsDowntime():
 		return nameInDowntime
 	case isReplaced && m.holdsAllReplicas() && w.surplus.Has(p.UID):
-		// The partition leaves no place for this Pod. It would be scaled away if a further edit had not made it outdated.
+		// The partition leaves no replica for this Pod's revision. The Pod would be scaled away if a further edit had
+		// not made it outdated.
 		return nameOfEndingSurge
 	}
 	return nil
 }
 
-// excuseForName returns nil if the name has to be served. Any other removal, such as an autoscaler's scale-down, is no excuse by
-// itself, but it can coincide with the loss of the other servers.
+// excuseForName returns the exception that allows requests for name to fail, or nil if the name must be served. A
+// removal without an exception, such as an autoscaler's scale-down, is no excuse by itself, but it may coincide with
+// the excused loss of the other servers.
 func (w *world) excuseForName(name string) *invariantexceptions.Exception {
 	excuse := w.excusedNames[name]
 	if excuse != nil {
@@ -117,7 +122,8 @@ func (w *world) excuseForName(name string) *invariantexceptions.Exception {
 	return excuse
 }
 
-// excuseForServer includes the prefill Pods of a decode server's ServingGroup, because it cannot serve without them.
+// excuseForServer returns the exception that allows p to stop serving, or nil. The excuse of a prefill Pod also covers
+// the decode servers in its ServingGroup, because they cannot serve without it.
 func (w *world) excuseForServer(p *corev1.Pod) *invariantexceptions.Exception {
 	if own, isExcused := w.excusedPods[p.UID]; isExcused {
 		return own.excuse
@@ -135,7 +141,8 @@ func (w *world) excuseForServer(p *corev1.Pod) *invariantexceptions.Exception {
 	return partner.excuse
 }
 
-// mayFailNow counts the exceptions for one name, whether it fails or not. The counts show how much of the check is switched off.
+// mayFailNow returns excuseForName's result, and counts the exceptions whether or not the name fails. The counts show
+// how much of the check the exceptions disable.
 func (w *world) mayFailNow(name string) *invariantexceptions.Exception {
 	excuse := w.excuseForName(name)
 	for _, e := range []*invariantexceptions.Exception{nameOfFailedPods, nameScaledAway, nameOfEndingSurge, nameWakes, nameInDowntime} {

@@ -16,11 +16,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// The peer is a second model on the host, for a shared alias and a fallback. It has a world of its own, with the same store and
-// data plane, in which the real manager runs it. It always has room.
+// peerName is the name of the peer, a second model on the same host that is used to test shared aliases and fallbacks.
+// The peer has its own world, which shares the store and the data plane, and the real manager reconciles it. It never
+// lacks capacity.
 const peerName = "peer"
 
-// peerSteps are drawn only for the lives with a peer.
+// peerSteps returns the steps that the generator uses only in lives with a peer (a second model).
 func peerSteps() []step {
 	return []step{
 		{"edit", 5, []string{
@@ -40,7 +41,7 @@ func peerSteps() []step {
 	}
 }
 
-// withPeer mixes the steps of a peer into a life.
+// withPeer adds a peer (a second model) to script, and interleaves random peer steps with the script's own steps.
 func withPeer(script life, random *rand.Rand) life {
 	mixed := life{script[0], "edit alias=chat,weight=90", "peer alias=chat,weight=10", drawPause(random)}
 	for stepAndPause := range slices.Chunk(script[1:], 2) {
@@ -49,7 +50,8 @@ func withPeer(script life, random *rand.Rand) life {
 	return mixed
 }
 
-// editPeer creates the peer if there is none.
+// editPeer applies edits to the peer, and first creates the peer if necessary. It does nothing if the main model lists
+// no names.
 func (w *world) editPeer(text string) {
 	in, _ := route.For(w.model())
 	if len(in.Models) == 0 {
@@ -68,7 +70,7 @@ func (w *world) editPeer(text string) {
 	w.peer.edit(text)
 }
 
-// deletePeer also stands in for the garbage collector.
+// deletePeer deletes the peer and, as the garbage collector would, the objects that it owns.
 func (w *world) deletePeer() {
 	if w.peer == nil {
 		return
@@ -88,7 +90,7 @@ func (w *world) deletePeer() {
 	w.peer = nil
 }
 
-// runPeer is the peer's part of a round.
+// runPeer runs the manager, the kubelets and the scheduler once for the peer, if there is one.
 func (w *world) runPeer() {
 	if w.peer == nil {
 		return
@@ -98,7 +100,7 @@ func (w *world) runPeer() {
 	w.peer.schedule()
 }
 
-// both returns the worlds of the model and, if there is one, of its peer.
+// both returns the model's world, followed by the peer's world if there is a peer.
 func (w *world) both() []*world {
 	if w.peer == nil {
 		return []*world{w}
@@ -110,14 +112,14 @@ func (w *world) lists(name string) bool {
 	return w != nil && slices.Contains(editable(w.model()).names(), name)
 }
 
-// hasLostAdapterToPeer reports whether the peer has taken the old name of a renamed adapter. An alias then no longer reaches the
-// old Pods, which docs/models.md has as a limit.
+// hasLostAdapterToPeer reports whether the peer has taken the old name of a renamed adapter. An alias then no longer
+// reaches the old Pods. docs/models.md documents this limit.
 func (w *world) hasLostAdapterToPeer() bool {
 	isLost := func(name string) bool { return !w.lists(name) && w.peer.lists(name) }
 	return slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return slices.ContainsFunc(engineOf(&p.Spec).adapters, isLost) })
 }
 
-// hasLostToPeer reports whether the peer answers for a name in place of the model.
+// hasLostToPeer reports whether the peer lists name and the model's route no longer has it.
 func (w *world) hasLostToPeer(name string) bool {
 	return !w.routedNames().Has(name) && w.peer.lists(name)
 }

@@ -21,7 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// records has the models that releases have stored, by RELEASE/FILE/NAME. Each is followed by all that it owns.
+// records holds the models that earlier releases have stored, keyed by RELEASE/FILE/NAME. Each value is the model
+// followed by all objects that it owns.
 type records map[string][]client.Object
 
 func readRecords(t *testing.T) records {
@@ -34,7 +35,8 @@ func readRecords(t *testing.T) records {
 			o := must(scheme.New(u.GroupVersionKind())).(client.Object)
 			check(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, o))
 			if o.GetNamespace() != "" {
-				// References to the namespace move with the object. The entry in NO_PROXY stays, because the hash of a revision covers it.
+				// Move the object and its references to the test namespace. The entry in NO_PROXY stays, because the
+				// revision hash covers it.
 				inNoProxy := ",." + o.GetNamespace()
 				moved := strings.NewReplacer(inNoProxy, inNoProxy, o.GetNamespace(), namespace).Replace(string(must(u.MarshalJSON())))
 				check(u.UnmarshalJSON([]byte(moved)))
@@ -64,7 +66,8 @@ func withDependents(owner client.Object, objects []client.Object) []client.Objec
 	return family
 }
 
-// names has a model with a plugin several times, because what plugins add differs most between releases.
+// names returns the keys from which the generator picks a recorded model. A model with a plugin appears several times,
+// because what plugins add differs most between releases.
 func (r records) names() (list []string) {
 	for _, name := range slices.Sorted(maps.Keys(r)) {
 		times := 1
@@ -76,7 +79,7 @@ func (r records) names() (list []string) {
 	return list
 }
 
-// upgrade begins with a model as a release has left it.
+// upgrade begins a life with a model and its objects as an earlier release left them.
 func (w *world) upgrade(name string, objects []client.Object) {
 	w.name, w.now = objects[0].GetName(), objects[0].GetCreationTimestamp().Add(5*time.Minute).UTC()
 	w.tell("# Upgrade with the model %s of hack/compatibility/testdata.", name)
@@ -95,14 +98,14 @@ func (w *world) upgrade(name string, objects []client.Object) {
 	w.addRecordedNodes()
 	w.noteRecordedFailures()
 	for _, p := range w.pods() {
-		if isReady(p) && len(p.Status.PodIPs) == 0 { // It was recorded without a network.
+		if isReady(p) && len(p.Status.PodIPs) == 0 { // The Pod was recorded in a cluster without a network.
 			w.changePod(p, w.giveAddress)
 		}
 		w.recordedLinks = append(w.recordedLinks, hubLinksOf(&p.Spec)...)
 	}
 }
 
-// noteRecordedFailures is for the models that were recorded in the middle of a recovery.
+// noteRecordedFailures tells the checks about the failed Pods of a model that was recorded in the middle of a recovery.
 func (w *world) noteRecordedFailures() {
 	ms := w.modelServing()
 	w.noteFailure(only(w.pods(), func(p *corev1.Pod) bool {
@@ -112,7 +115,7 @@ func (w *world) noteRecordedFailures() {
 	}))
 }
 
-// addRecordedNodes adds the nodes of the Pods, and cordons the nodes that were being drained.
+// addRecordedNodes creates the nodes of the recorded Pods, and cordons the nodes that were being drained.
 func (w *world) addRecordedNodes() {
 	for _, p := range only(w.pods(), hasNode) {
 		w.put(newNode(p.Spec.NodeName))
@@ -126,10 +129,10 @@ func (w *world) addRecordedNodes() {
 	}
 }
 
-// adopt takes over a recorded Deployment, which is not in a rollout.
+// adopt initializes the simulated controller from a recorded Deployment, which is assumed not to be in a rollout.
 func (c *deployment) adopt(d *appsv1.Deployment, sets []*appsv1.ReplicaSet) {
 	if len(sets) == 0 {
-		return // It was recorded without Kubernetes' controllers.
+		return // The Deployment was recorded without Kubernetes' controllers.
 	}
 	c.replicas = int(*d.Spec.Replicas)
 	c.sets = []*replicaSet{{hash: sets[0].Labels[appsv1.DefaultDeploymentUniqueLabelKey], template: &d.Spec.Template, replicas: c.replicas, maxTotal: c.replicas}}

@@ -17,15 +17,17 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file has promise 11: a replica whose node is going away gets its stand-in at once, within maxSurge, and no other replica
-// gets a stand-in. A rollout that is not held may need the surge itself. A VLLMService has only what its Deployment does.
+// This file checks invariant 11: a replica on a disrupted node gets a replacement replica immediately, within maxSurge,
+// and no other replica gets one. A rollout that is not held may need the surge for itself. A VLLMService has only the
+// behavior of its Deployment.
 
-// pool is what one maxSurge applies to: the ServingGroups of a model, or the replicas of a role in one ServingGroup.
+// pool is the set of units that one maxSurge applies to: either the ServingGroups of a model, or the replicas of a role
+// in one ServingGroup.
 type pool struct {
 	pods          []*corev1.Pod
 	unitOf        func(*corev1.Pod) string
 	wanted, surge int
-	// surgeOfRollout is the part of the surge that the status gives to a rollout.
+	// surgeOfRollout is the part of the surge that a rollout uses, according to the status.
 	surgeOfRollout int
 }
 
@@ -51,7 +53,7 @@ func (w *world) pools() (list []pool) {
 	return list
 }
 
-// unitsWith returns the units in which a condition holds for some Pod.
+// unitsWith returns the ServingGroups or role replicas in the pool that have a Pod for which holds returns true.
 func (p pool) unitsWith(holds func(*corev1.Pod) bool) sets.Set[string] {
 	units := sets.New[string]()
 	for _, pod := range only(p.pods, holds) {
@@ -67,13 +69,15 @@ func (w *world) isGoingAway(p *corev1.Pod) bool {
 	return isEvicted(p) || m.isTainted || m.shutsDown() && !m.isUnreachable() || w.hasLasted(m.unreachableAt, time.Minute) && !w.hasLostNetwork()
 }
 
-// hasHadNotice reports whether the node of a Pod is going away, or has gone after a notice while Kubernetes does not know that yet.
+// hasHadNotice reports whether p's node is disrupted, or has disappeared after a termination notice without Kubernetes
+// knowing yet.
 func (w *world) hasHadNotice(p *corev1.Pod) bool {
 	m := w.machineOf(p)
 	return w.isGoingAway(p) || m.shutsDown() || !m.noticedAt.IsZero()
 }
 
-// checkStandIns follows each pass of the manager, which may record a stand-in in one pass and create it in the next.
+// checkReplacements checks that replacement replicas are created promptly and within maxSurge. It runs after each
+// manager pass, and allows for the manager recording a replacement in one pass and creating it in the next.
 func (w *world) checkStandIns() {
 	for _, p := range w.pods() {
 		w.hasDepartures = w.hasDepartures || w.isGoingAway(p)
@@ -93,7 +97,8 @@ func (w *world) checkStandIns() {
 	}
 }
 
-// noteDemand records whether anything could need the capacity of a Pod that may be on standby. The demand can end before the drain does.
+// noteDemand records whether anything could need the capacity of a Pod that may be on standby on a tainted node. This
+// is remembered because the demand can end before the Pod has drained.
 func (w *world) noteDemand(pod *corev1.Pod) {
 	m, ms := w.machineOf(pod), w.modelServing()
 	if ms == nil || !m.isTainted || m.isContested {
@@ -115,12 +120,13 @@ func (w *world) lackingStandIns() sets.Set[string] {
 	}
 	for _, p := range w.pools() {
 		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isGoingAway(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
-		// A unit of an unproven revision has its place even while it yields to a recovery, and so has no Pods.
+		// A replica of an unproven revision counts toward the pool even while it yields its GPUs to a recovery, and
+		// therefore has no Pods.
 		places := p.units().Len()
 		if isUnproven := ms.Status.FallbackRevision != ""; isUnproven {
 			places = max(places, p.wanted+p.surgeOfRollout)
 		}
-		// A unit that is being removed keeps its place in the pool until its Pods are gone.
+		// A replica that is being removed counts toward the pool until its Pods are gone.
 		isRemoving := slices.ContainsFunc(ms.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 			return !editable(ms).rollsRoles() || len(p.pods) > 0 && r.Group == replicaOf(p.pods[0])
 		})
@@ -131,20 +137,22 @@ func (w *world) lackingStandIns() sets.Set[string] {
 	return nil
 }
 
-// isExtra reports whether a Pod can go without a request of the user. A stand-in goes if its notice is withdrawn, and a held
-// version gives way to a stand-in, or to a replica that cannot start.
+// isExtra reports whether the manager may delete p without the user asking for it. A replacement replica is deleted if
+// the termination notice is withdrawn, and a held version yields its GPUs to a replacement or to a replica that cannot
+// start.
 func (w *world) isExtra(p *corev1.Pod) bool {
 	return w.modelServing() != nil && (w.belongsToHeldVersion(p) && (w.hasDepartures || !w.isHealthy()) || w.isStandIn(p))
 }
 
-// belongsToHeldVersion also covers a Pod that a recovery has recreated in a ServingGroup of the held version.
+// belongsToHeldVersion reports whether p is part of a held version. Unlike isHeldPod, it also covers a Pod that a
+// recovery has recreated in a ServingGroup of that version.
 func (w *world) belongsToHeldVersion(p *corev1.Pod) bool {
 	return w.isLastResort(p) || !editable(w.model()).rollsRoles() && slices.ContainsFunc(w.pods(), func(other *corev1.Pod) bool {
 		return replicaOf(other) == replicaOf(p) && w.isLastResort(other)
 	})
 }
 
-// isStandIn is false once the stand-in has taken over.
+// isReplacement reports whether p belongs to a replacement replica that has not taken over from the original yet.
 func (w *world) isStandIn(p *corev1.Pod) bool {
 	return slices.ContainsFunc(w.modelServing().Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		return s.Node != "" && belongsTo(p, s.Group, s.RoleID)
@@ -161,14 +169,16 @@ func (w *world) isOnItsWayOut(p *corev1.Pod) bool {
 	})
 }
 
-// checkSurge gets a Pod that the manager has just created. Pods that are being removed or have ended take no surge.
+// checkSurge checks that a Pod which the manager has just created stays within maxSurge, and that any surge has a
+// cause. Pods that are being removed or have finished do not count.
 func (w *world) checkSurge(pod *corev1.Pod) {
 	if w.modelServing() == nil || !w.hasNodeTroubles() || surgeOfScaleDown.Applies((w.isScaled || w.autoscaler != nil) && w.surplus.Len() > 0) {
 		return
 	}
 	for _, p := range w.pools() {
 		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
-		// A unit that recovers beside a stand-in does not add to the surge. The stand-in was judged when it was created.
+		// A replica that recovers alongside a replacement does not add to the surge. The replacement was checked when
+		// it was created.
 		isBesideStandIn := !w.isStandIn(pod) && units.Difference(p.unitsWith(w.isStandIn)).Len() <= p.wanted
 		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.hasHadNotice) || len(w.modelServing().Status.Drains) > 0 ||
 			slices.ContainsFunc(p.pods, w.mayBeReplacedForFailedStarts)
@@ -182,7 +192,8 @@ func (w *world) checkSurge(pod *corev1.Pod) {
 	}
 }
 
-// checkDeletionOnNode gets an action of the manager, and the object before it.
+// checkDeletionOnNode checks that a manager action neither force-deletes a Pod whose engine may still run, nor deletes
+// a working Pod merely because its node is tainted or cordoned. stored is the object before the action.
 func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
 	if !isPod || named[*corev1.Node](w.store, pod.Spec.NodeName) == nil {
@@ -192,7 +203,8 @@ func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 	if a.Verb == action.ForceDelete && !w.hasLasted(m.unreachableAt, tolerationTime) {
 		w.violate("early force: %s, although its engine may still run", describeAction(a))
 	}
-	// checkCause verifies these two reasons. An update in place would stop the replica anyway, so its replacement takes over.
+	// checkCause verifies these two reasons. An in-place update would stop the replica anyway, so its replacement takes
+	// over.
 	isAsked := a.Reason == "Rollout" || a.Reason == "ScaleDown" || w.isUpdatedInPlace(pod)
 	w.noteDemand(pod)
 	isReleased := a.Reason == "StandIn" && m.isContested
@@ -201,7 +213,8 @@ func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 	}
 }
 
-// checkShutdowns gets the Pods that new requests for a name can reach.
+// checkShutdowns checks that new requests avoid a node that is shutting down, if there is another server. pods are the
+// Pods that new requests for one model name can reach.
 func (w *world) checkShutdowns(pods []*corev1.Pod) {
 	doomed := replicasOf(only(w.pods(), func(p *corev1.Pod) bool { return w.machineOf(p).shutsDown() || isEvicted(p) }))
 	for _, p := range pods {
@@ -211,7 +224,8 @@ func (w *world) checkShutdowns(pods []*corev1.Pod) {
 	}
 }
 
-// checkWhyNamesNode is for a model at rest whose only trouble is one node.
+// checkWhyNamesNode checks that kubectl gangway why names the failed node, if the model is at rest and that node is its
+// only problem.
 func (w *world) checkWhyNamesNode() {
 	down := only(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) && !hasEnded(p) })
 	if len(down) == 0 || editable(w.model()).neverStarts() {
@@ -220,7 +234,7 @@ func (w *world) checkWhyNamesNode() {
 	node := down[0].Spec.NodeName
 	isElsewhere := func(p *corev1.Pod) bool { return p.Spec.NodeName != node || isTerminating(p) }
 	provesRevision := func(p *corev1.Pod) bool { return w.haveServed.Has(p.UID) && revisionOf(p) == revisionOf(down[0]) }
-	// The crash of an engine that served is no failed start, and the back-off can delay the next start for minutes.
+	// The crash of a serving engine is not a failed startup, and the backoff can delay the next startup for minutes.
 	hasFailedToStart := w.failing[roleReplicaOf(down[0])] != nil && !w.failsEverywhere
 	isToBlame := w.machine(node).isUnreachable() || w.machine(node).hasBrokenGPU && hasFailedToStart && slices.ContainsFunc(w.pods(), provesRevision)
 	if !isToBlame || slices.ContainsFunc(down, isElsewhere) {

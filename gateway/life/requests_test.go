@@ -25,7 +25,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// dataPlane has the routes as a data plane compiles them, and the servers of the model.
+// dataPlane holds the proxy's view of the models: the control plane's last snapshot, which lists the servers, and the
+// routes that the real proxy code compiles from it.
 type dataPlane struct {
 	snapshot *ir.Snapshot
 	routes   *routing.Routes
@@ -41,7 +42,7 @@ func (d *dataPlane) configure(s *ir.Snapshot) {
 	decode(built.Sets[resource.ListenerType], &r.Listeners)
 	decode(built.Sets[resource.RouteType], &r.Routes)
 	decode(built.Sets[resource.VirtualHostType], &r.VirtualHosts)
-	for _, l := range must(routing.Compile(r, nil)).Listeners { // There is one.
+	for _, l := range must(routing.Compile(r, nil)).Listeners { // There is only one listener.
 		d.routes = l.Chain("").Routes
 	}
 }
@@ -52,12 +53,12 @@ func decode[M proto.Message](set *xds.Set, into *[]M) {
 	}
 }
 
-// destination is what the route of one model does with a chat.
+// destination describes how one model's route handles a chat request.
 type destination struct {
-	// backend is nil if the route does not forward the chat.
+	// backend is nil if the route does not forward the request.
 	backend *ir.Backend
 	rules   routerules.Rules
-	// isFirst is false if the route of the other model comes before it.
+	// isFirst is false if the other model's route takes precedence over this route.
 	isFirst bool
 }
 
@@ -90,7 +91,8 @@ func (w *world) match(model string) (to destination) {
 	return to
 }
 
-// sleepSettings returns what the last translation tells the data planes about the model's sleep.
+// scaleToZeroSettings returns the model's scale-to-zero settings that the last translation sent to the proxy Pods, or
+// the zero value if there are none.
 func (w *world) sleepSettings() demand.Settings {
 	for i := range w.dataPlane.snapshot.Backends {
 		if s := w.dataPlane.snapshot.Backends[i].ScaleToZero; strings.HasSuffix(s.Model, "/"+w.name) {
@@ -107,7 +109,8 @@ func versionsOf(b *ir.Backend) *balancing.Versions {
 	return b.Balancing.Versions
 }
 
-// serversOf returns the servers of a backend. A failed version is marked as draining only for the data planes of older releases.
+// serversOf returns the servers of a backend. It clears Draining for the servers of a failed version, because the
+// control plane sets that only for the proxy Pods of older releases.
 func (d *dataPlane) serversOf(b *ir.Backend) []balancing.Server {
 	list := slices.Clone(d.endpointsOf(b))
 	for i, s := range list {
@@ -116,7 +119,8 @@ func (d *dataPlane) serversOf(b *ir.Backend) []balancing.Server {
 	return list
 }
 
-// endpointsOf returns servers without a role, unless the backend has prefill and decode.
+// endpointsOf returns the endpoints of a backend as servers. They have a role only if the backend uses prefill/decode
+// disaggregation.
 func (d *dataPlane) endpointsOf(b *ir.Backend) (list []balancing.Server) {
 	if b.Balancing != nil && b.Balancing.PrefillDecode != nil {
 		return b.Balancing.PrefillDecode.Servers
@@ -131,21 +135,24 @@ func (d *dataPlane) endpointsOf(b *ir.Backend) (list []balancing.Server) {
 	return list
 }
 
-// outcome is what becomes of the requests for a name.
+// outcome describes what would happen to requests for one model name.
 type outcome struct {
-	// failure is empty if each server that a request can get answers it.
+	// failure describes the error that a request could get. It is empty if every server that a request can reach serves
+	// the name.
 	failure string
-	// wakes says that there is no server at all, and that the request wakes the model.
+	// activates is true if the model has no server at all and a request triggers a cold start.
 	wakes bool
-	// pods are those that can get it.
+	// pods holds the Pods that can get a request and serve it.
 	pods []*corev1.Pod
-	// restrictedTo is the name that keeps it from some servers, if there is one.
+	// restrictedTo is the model name that limits the requests to a subset of the servers, or "" if there is no such
+	// limit.
 	restrictedTo string
 	versions     *balancing.Versions
 	versionOf    map[*corev1.Pod]balancing.Version
 }
 
-// ask is about the model's own route, so that neither a shared alias nor a fallback hides a failure.
+// ask returns what would happen to a request for a model name. It uses only this model's own route, so that neither a
+// shared alias nor a fallback hides a failure.
 func (w *world) ask(model string) outcome {
 	to := w.match(model)
 	backend, name := to.backend, modelrenames.Name{Model: model}
@@ -195,7 +202,7 @@ func (w *world) ask(model string) outcome {
 	return got
 }
 
-// engineAt returns nil if nothing listens at an address.
+// engineAt returns the Pod and engine that listen at an address. The Pod is nil if there is none.
 func (w *world) engineAt(address string) (*corev1.Pod, engine) {
 	ip, port, _ := net.SplitHostPort(address)
 	for _, p := range w.pods() {
@@ -209,12 +216,14 @@ func (w *world) engineAt(address string) (*corev1.Pod, engine) {
 	return nil, engine{}
 }
 
-// engine is what the program in a container makes of its command line. Nothing of Gangway reads it here.
+// engine is the configuration that a real engine would derive from its container's command line. The simulation parses
+// the command line itself, independently of Gangway's code.
 type engine struct {
-	// names are those of the model and of its adapters.
+	// names holds the names of the model and of its LoRA adapters, and adapters holds only the latter.
 	names, adapters []string
 	port            string
-	// Only vLLM checksNames. With loadsAdapters, it finds each name with adapterPrefix on its volume.
+	// checksNames is true only for vLLM, which rejects unknown model names. If loadsAdapters is true, the engine finds
+	// an adapter on its volume for every name with adapterPrefix.
 	checksNames, loadsAdapters bool
 	model, contextLength       string
 }

@@ -14,13 +14,13 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// roundTrip has promise 4: a round trip restores names, revisions and replicas. Any other argument than sleep, zero
-// and pause is an edit that never starts.
+// roundTrip checks invariant 4: a round trip restores names, revisions and replicas. kind is "sleep" (scale to zero
+// when idle), "zero" (set zero replicas), "pause", or else an edit that never starts and is undone.
 func (w *world) roundTrip(kind string) {
 	w.wake()
 	w.play("rest")
 	m := editable(w.model())
-	// Some recorded models wait for the eviction of Pods whose stand-ins run already.
+	// Some recorded models are waiting for the eviction of Pods whose replacements are already running.
 	isDrained := m.ms != nil && len(m.ms.Status.StandIns) > 0
 	if tripCannotBegin.Applies(!w.isHealthy() || **m.replicas == 0 || isDrained) {
 		return
@@ -49,11 +49,13 @@ func (w *world) roundTrip(kind string) {
 		w.play("gangway pause", "rest", "gangway resume")
 	default:
 		if tripNameOfPeer.Applies(slices.ContainsFunc(list(m.models), w.peer.lists)) {
-			return // A rename gives that name to the peer, and undo then refuses.
+			return // A rename would give that name to the peer, and undo would then be rejected.
 		}
-		// Without a Pod to spare, undo leaves the gatewayRef alone if it can, and a plugin derives the flags from that.
+		// If there is no working Pod to preserve, undo leaves the gatewayRef unchanged where possible, and a plugin
+		// derives the flags from the gatewayRef.
 		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
-		// A renamed model drops its old name with its last Pod, or at once if its engine answers any name. undo does not add it again.
+		// A renamed model drops its old name with its last Pod, or immediately if its engine accepts any name. undo
+		// does not restore the name.
 		for name := range answered {
 			hasName := func(p *corev1.Pod) bool { return isReady(p) && engineOf(&p.Spec).knows(name) }
 			if tripEndsOldName.Applies(!w.listed().Has(name) && (!m.isVLLM() || !keepsFlags && !slices.ContainsFunc(w.pods(), hasName))) {
@@ -67,15 +69,16 @@ func (w *world) roundTrip(kind string) {
 			w.violate("round trip loses a name: %q gets %s", name, got.failure)
 		}
 	}
-	// Pods of a held version do not come back.
+	// Pods of a held version are not recreated.
 	mayDiffer := tripChangesPods.Applies(w.autoscaler != nil || hadHeldPods || slices.ContainsFunc(w.pods(), w.isLastResort))
 	if after := w.census(); !mayDiffer && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
 		w.violate("round trip changes Pods: they were %v, and are %v", before, after)
 	}
 }
 
-// tryAndUndo applies an edit that never starts, and takes it back. The Pods that still work then must stay. It returns
-// how many of them have the revision to which undo returns, since a partition keeps the others in any case.
+// tryAndUndo applies an edit that never starts, undoes it, and checks that the undo keeps the Pods that were still
+// working. It returns how many of these Pods have the revision that undo returns to, because a partition keeps the
+// others in any case.
 func (w *world) tryAndUndo(original manifest, edit string) int {
 	w.play("edit "+edit, "rest")
 	working := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) })
@@ -93,7 +96,7 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
 	})
 	if tripShrinksACanary.Applies(w.autoscaler != nil && original.ms != nil && hasShare(original)) {
-		working = ofTarget // A partition that is a percentage keeps fewer of the other Pods after a scale-down.
+		working = ofTarget // A percentage partition keeps fewer of the other Pods after a scale-down.
 	}
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {
 		w.violate("undo replaces Pods: they ran the earlier revision")
@@ -108,7 +111,8 @@ func hasShare(m manifest) bool {
 	})
 }
 
-// census has the role of each Pod, and what the Pod runs.
+// podInventory lists the role of each of a model's Pods and what the Pod runs, for comparison before and after a round
+// trip.
 type census []countedPod
 
 type countedPod struct {

@@ -19,30 +19,35 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// This file has promise 13, and the steps for windows:
-//   - During a window, the model has its replicas, and is awake or in the line for a turn. The status names the window.
-//   - After a window, the replicas stay for scaleDownDelay, and the model stays awake for its idle time.
-//   - At other times, and with zero replicas, no window has an effect.
+// This file defines the steps for an autoscaler's schedule windows, and checks invariant 13:
 //
-// For promise 5, a window counts like a request.
+//   - While a window is active, the model has the window's replicas, and is running or waiting to be swapped in. The
+//     autoscaler's status names the window.
+//   - After a window, the replicas stay for scaleDownDelay, and the model does not scale to zero before its idle time
+//     has passed.
+//   - At other times, and for a model with zero replicas, windows have no effect.
+//
+// For invariant 5, an active window counts like a request.
 
 const (
-	// windowRounds is how long a new window takes to pass an adapter, the autoscaler, the route and the manager.
+	// windowRounds is how many rounds a new window may take to propagate through a RoleScalingAdapter, the autoscaler,
+	// the route and the manager.
 	windowRounds = 4
-	// idleTime stands for the idleSeconds of a model that is in no team.
+	// idleTime is used as scaleToZero.idleSeconds for a model that is not in a team.
 	idleTime = time.Minute
 )
 
-// timetable is what the judge knows of windows. It has plain times, and so shares no calendar with the autoscaler.
+// windowHistory is what the checks know about the model's schedule windows. It uses absolute times, so that it shares
+// no calendar code with the autoscaler.
 type timetable struct {
-	// windows are in the order of spec.schedules.
+	// windows holds the schedule windows in the order of spec.schedules.
 	windows []window
-	// lastWindow is the window that has held at windowAt.
+	// lastWindow is the window that was last seen to be active, at the time windowAt.
 	lastWindow window
 	windowAt   time.Time
-	// closedAt is the time of the first round after lastWindow. That round can be an hour after windowAt.
+	// closedAt is the time of the first round after lastWindow ended. That round can be an hour after windowAt.
 	closedAt time.Time
-	// faultyRounds is for how long the model has not followed its windows.
+	// violatingRounds counts the consecutive rounds in which the model has not followed its schedule.
 	faultyRounds int
 }
 
@@ -75,7 +80,7 @@ func windowSteps() []step {
 	}
 }
 
-// withWindows inserts steps for windows into a script, after the lines that create the models.
+// withWindows inserts random steps for schedule windows into script, after the lines that create the models.
 func withWindows(script life, random *rand.Rand) life {
 	first, subjects := 1, []string{""}
 	if strings.HasPrefix(script[0], teamOfModels) {
@@ -87,12 +92,13 @@ func withWindows(script life, random *rand.Rand) life {
 	return script
 }
 
-// addWindow also adds an autoscaler if the model has none.
+// addWindow adds a schedule window such as "in=1m for=3m min=4" to the model's autoscaler, and first creates the
+// autoscaler if necessary.
 func (w *world) addWindow(text string) {
 	var in, length int
 	added := window{name: fmt.Sprint("window-", len(w.windows))}
 	must(fmt.Sscanf(text, "in=%dm for=%dm min=%d", &in, &length, &added.replicas))
-	// The lives begin at 23:00 in this zone, so long windows cross its midnight.
+	// Lives begin at 23:00 in this time zone, so long windows cross midnight.
 	zone := must(time.LoadLocation("Atlantic/Azores"))
 	added.from = w.now.Truncate(time.Minute).Add(time.Duration(in) * time.Minute).In(zone)
 	added.to = added.from.Add(time.Duration(length) * time.Minute)
@@ -107,7 +113,8 @@ func (w *world) addWindow(text string) {
 	})
 }
 
-// storeWindow does what the leader does when the status of an autoscaler changes.
+// storeWindow updates the route's schedule condition, as the control plane's leader does when an autoscaler's status
+// changes.
 func (w *world) storeWindow() {
 	if w.autoscaler == nil || w.route() == nil {
 		return
@@ -118,7 +125,8 @@ func (w *world) storeWindow() {
 	}
 }
 
-// decideSleep lets a model that is in no team sleep or wake.
+// decideScaleToZero decides whether a model outside a team is idle and scales to zero, and checks that it does not do
+// so too soon after a schedule window.
 func (w *world) decideSleep() {
 	w.storeWindow()
 	plane := scaletozero.ProxyReport{State: demand.Active, Replica: "leader"}
@@ -138,7 +146,8 @@ func (w *world) decideSleep() {
 	w.isIdle, w.translated = isIdle, 0
 }
 
-// dueWindow returns the zero value if no window is open, or the user has stopped the model.
+// dueWindow returns the active schedule window with the most replicas. It returns the zero value if no window is
+// active, or if the user has set zero replicas.
 func (w *world) dueWindow() (due window) {
 	for _, open := range w.windows {
 		if !w.now.Before(open.from) && w.now.Before(open.to) && open.replicas > due.replicas && **editable(w.model()).replicas > 0 {
@@ -148,7 +157,7 @@ func (w *world) dueWindow() (due window) {
 	return due
 }
 
-// namedWindow returns the window in the status of the autoscaler, or "".
+// namedWindow returns the name of the schedule window in the autoscaler's status, or "".
 func (w *world) namedWindow() string {
 	if a := w.autoscaler.object(); a != nil && a.Status.Schedule != nil {
 		return a.Status.Schedule.Window
@@ -156,7 +165,7 @@ func (w *world) namedWindow() string {
 	return ""
 }
 
-// checkWindows follows each pass of the autoscaler.
+// checkWindows checks that the model follows its schedule within windowRounds. It runs after each autoscaler pass.
 func (w *world) checkWindows() {
 	due := w.dueWindow()
 	if due.replicas > 0 && w.namedWindow() == due.name {
@@ -202,8 +211,9 @@ func (w *world) checkDelayAfterWindow(from, to int32) {
 	}
 }
 
-// hasOutlastedWindow reports whether a model that only a window has woken falls asleep idleSeconds after that window. It may do so
-// while it still loads, because nobody waits for it. docs/autoscaling.md has that rule.
+// hasOutlastedWindow reports whether a model that only a schedule window activated is scaling to zero idleSeconds after
+// that window. It may do so while it is still loading, because no request is waiting for it. docs/autoscaling.md
+// documents this rule.
 func (m *member) hasOutlastedWindow() bool {
 	onlyWindowAsked := !m.windowAt.Before(m.turnAt.Add(-lag)) && m.heldAt.Before(m.turnAt) && m.divertedAt.Before(m.turnAt) && m.usedAt.Before(m.turnAt)
 	return onlyWindowAsked && m.standing().phase == swapstate.None && m.Since(m.windowAt) >= m.sleepSettings().Idle

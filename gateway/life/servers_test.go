@@ -21,19 +21,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// This file has promise 7: a model with open requests keeps its servers, beyond what the budget of its rollout allows. Neither
-// the manager nor the autoscaler takes more, and no Pod is stopped before its requests have ended.
+// This file checks invariant 7: a model with open requests loses no more servers than its rollout budget allows,
+// whether to the manager or to the autoscaler. No Pod is stopped before its requests have finished.
 //
-// These are the exceptions, which docs/draining.md and docs/rollouts.md have as limits:
+// These are the exceptions, which docs/draining.md and docs/rollouts.md document as limits:
+//
 //   - A recovery does not wait, because the requests may depend on the Pod that has failed.
-//   - The user can turn the wait off.
+//   - The user can turn draining off.
 //   - A model that has lost all of its names has no route, and only a route carries the report of open requests.
-//   - Prefill and decode pair only with equal weights, so a scale-down of one role can leave servers of the other role unused.
+//   - Prefill and decode servers are paired only if they have the same weights, so a scale-down of one role can leave
+//     servers of the other role unused.
 
-// answerTime is how long a request stays open. It is above drainSeconds, so a drain has to wait for the Gateway's report.
+// responseTime is how long a request stays open. It exceeds drainSeconds, so a drain has to wait for the Gateway's
+// report.
 const answerTime = 2 * roundTime
 
-// servers returns the Pods of the model to which the data plane sends new requests, including those for prefill.
+// servers returns the model's Pods to which the data plane sends new requests, including prefill Pods.
 func (w *world) servers() (pods []*corev1.Pod) {
 	addresses := sets.New[string]()
 	for i := range w.dataPlane.snapshot.Backends {
@@ -51,7 +54,8 @@ func (w *world) servers() (pods []*corev1.Pod) {
 	return pods
 }
 
-// isRouted is false for a model that no request can reach: it has no gatewayRef, or the peer holds all of its names.
+// isRouted reports whether requests can reach the model. It is false if the model has no gatewayRef, or if the peer has
+// taken all of its names.
 func (w *world) isRouted() bool {
 	forwards := func(rule gatewayv1.HTTPRouteRule) bool { return len(rule.BackendRefs) > 0 }
 	return w.route() != nil && slices.ContainsFunc(w.route().Spec.Rules, forwards)
@@ -68,11 +72,12 @@ func replicasOf(pods []*corev1.Pod) sets.Set[string] {
 	return replicas
 }
 
-// checkServers compares the servers with those of the last check. A model that is not idle can get a request at any time.
+// checkServers checks that the model has lost no more servers since the last check than its rollout budget allows. This
+// applies even without open requests, because a model that is not idle can get a request at any time.
 func (w *world) checkServers() {
 	m := editable(w.model())
 	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool {
-		// More replicas do not call off a removal that has begun.
+		// Raising the replica count does not cancel a removal that has begun.
 		wanted, isLeaving := w.wantedAtRemoval[p.UID]
 		// The prefill servers of a replaced ServingGroup leave in a later pass than its decode servers.
 		wasLeaving := isLeaving && (wanted < **m.replicas || w.removalReason(p) == "StandIn")
@@ -101,8 +106,9 @@ func (w *world) checkServers() {
 	}
 }
 
-// maySleep stays true for one round after a request has woken the model. The manager can put a model to sleep just before it learns
-// of that request, and a Deployment then stops its Pods later in that round.
+// mayScaleToZero reports whether the model is idle, or was idle within the last round. The manager can scale a model to
+// zero just before it learns of a request that activates the model, and a Deployment then stops its Pods later in that
+// round.
 func (w *world) maySleep() bool { return w.isIdle || w.Since(w.idleAt) <= roundTime }
 
 func (w *world) noteRemovals() {
@@ -117,15 +123,17 @@ func (w *world) noteRemovals() {
 	w.wantedAtRemoval = leaving
 }
 
-// scalesPartnersDown reports whether another role of a ServingGroup shrinks during a rollout.
+// scalesPartnersDown reports whether a role other than the given role is being scaled down in a ServingGroup during a
+// rollout.
 func (w *world) scalesPartnersDown(group, role string) bool {
 	return w.hasOutdatedPods() && slices.ContainsFunc(w.modelServing().Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		return r.Group == group && r.Reason == "ScaleDown" && !strings.HasPrefix(r.RoleID, role+"-")
 	})
 }
 
-// replacesOnlyPartner reports whether a rollout stops a ServingGroup, because it replaces the only replica of another role. The
-// servers of that group can leave in two passes, and count against the budget of the groups.
+// replacesOnlyPartner reports whether a rollout stops a ServingGroup from serving, because it replaces the only replica
+// of a role other than the given role. The group's servers can then leave in two passes, and count against the budget
+// for ServingGroups.
 func (w *world) replacesOnlyPartner(group, role string) bool {
 	return slices.ContainsFunc(w.modelServing().Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		partner, _, _ := strings.Cut(r.RoleID, "-")
@@ -136,7 +144,9 @@ func (w *world) replacesOnlyPartner(group, role string) bool {
 	})
 }
 
-// checkBudget gets how many units have served before, and how many serve now. Only a rollout has a budget.
+// checkBudget checks that the number of serving replicas has not dropped below the minimum, given how many served
+// before and how many serve now. The minimum is wanted, less maxUnavailable during a rollout. units names the replicas
+// in the violation message.
 func (w *world) checkBudget(units string, before, now int, wanted int32, maxUnavailable *intstr.IntOrString) {
 	least := int(wanted)
 	if w.isRolling || w.hasOutdatedPods() {
@@ -156,7 +166,8 @@ func (w *world) hasOutdatedPods() bool {
 	})
 }
 
-// runClients ends the requests that are answered, and opens one on each Pod that can get the load.
+// runClients opens a request on every Pod that can get the model's load, and ends the requests whose response time has
+// passed.
 func (w *world) runClients() {
 	for name := range w.load {
 		pods := w.ask(name).pods
@@ -175,7 +186,8 @@ func (w *world) runClients() {
 
 func (w *world) hasOpenRequest(p *corev1.Pod) bool { return !w.answersAt[p.UID].IsZero() }
 
-// checkOpenRequests gets an action of the manager, and the object before it. A request needs all Pods of its role replica.
+// checkOpenRequests checks that a manager action does not stop a Pod while a request is open on its role replica,
+// because a request needs all of the replica's Pods. stored is the object before the action.
 func (w *world) checkOpenRequests(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
 	if !isPod || requestMayBeCut.Applies(w.struck.Has(pod.UID) || !w.isRouted() || editable(w.model()).turnsDrainsOff()) {
@@ -192,7 +204,7 @@ func (w *world) checkOpenRequests(a action.Action, stored client.Object) {
 	}
 }
 
-// checkScaleDown gets a change that the autoscaler makes.
+// checkScaleDown checks that a change by the autoscaler leaves enough replicas for the open requests.
 func (w *world) checkScaleDown(from, to int32) {
 	open := w.autoscaler.total().Requests[demand.Main].Open
 	if to < min(from, w.autoscaler.object().Spec.MaxReplicas) && int(to)*targetRequests < open {

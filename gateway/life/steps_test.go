@@ -14,10 +14,12 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// step is something that a user does, or that happens to a model. A step that does not apply to the model does nothing.
+// step is a user action or an event that a script can name. A script line consists of the step's name and an argument,
+// which is passed to do. A step that does not apply to the model does nothing.
 type step struct {
 	name string
-	// weight says how often it is drawn, and arguments what from.
+	// weight is the relative frequency with which the generator picks the step, so 0 means that it is never picked at
+	// random. The generator then picks one of arguments.
 	weight    int
 	arguments []string
 	do        func(w *world, argument string)
@@ -27,7 +29,7 @@ var adapters = []string{adapterPrefix + "sql", adapterPrefix + "math"}
 
 const secondName = "other"
 
-// edits are the changes of a manifest.
+// edits holds the manifest changes that the "edit" step can make, by name.
 var edits = map[string]func(m manifest, argument string){
 	"image": func(m manifest, tag string) {
 		for _, c := range m.containers {
@@ -56,13 +58,14 @@ var edits = map[string]func(m manifest, argument string){
 		}
 		setList(m.models, append(without(m.models, name), name))
 		if !m.loadsAdapters() {
-			// The flag takes the place of an earlier one.
+			// The flag replaces an earlier --lora-modules flag, so drop that adapter's name.
 			earlier, _ := m.adapter()
 			isReplaced := func(other string) bool {
 				return other != name && (other == earlier || slices.Contains(adapters, other))
 			}
 			setList(m.models, slices.DeleteFunc(list(m.models), isReplaced))
-			// With --enable-lora, a plugin takes each further name for an adapter, so docs/pod-plugins.md advises an alias.
+			// With --enable-lora, a plugin treats every additional name as an adapter, so docs/pod-plugins.md advises
+			// using an alias.
 			if slices.Contains(list(m.models), secondName) {
 				setList(m.models, without(m.models, secondName))
 				setList(m.aliases, append(without(m.aliases, secondName), secondName))
@@ -71,7 +74,7 @@ var edits = map[string]func(m manifest, argument string){
 			m.setFlag("--lora-modules", name+"=/adapters/"+name)
 		}
 	},
-	// Only a plugin tells the engine of this name.
+	// The engine learns this name only if the model has a plugin.
 	"second-name": func(m manifest, name string) {
 		if len(list(m.models)) > 0 && !m.hasFlag("--enable-lora") {
 			setList(m.models, append(without(m.models, name), name))
@@ -88,7 +91,7 @@ var edits = map[string]func(m manifest, argument string){
 			setList(m.aliases, without(m.aliases, name))
 		}
 	},
-	// Without an argument, these three remove their field.
+	// With an empty argument, the next three edits remove their field.
 	"weight": func(m manifest, weight string) {
 		switch {
 		case m.weight == nil:
@@ -117,13 +120,13 @@ var edits = map[string]func(m manifest, argument string){
 	},
 }
 
-// brokenVersions are edits that never start.
+// brokenVersions lists arguments of the "edit" step that roll out a version which never starts.
 var brokenVersions = []string{
 	"image=v0.36.9-broken", "image=v0.36.9-broken,rename=second", "image=v0.36.9-broken,rename-with-alias=third,weights=Org/b",
 	"image=v0.36.9-broken,port=8001", "image=v0.36.9-broken,adapter=lora-sql", "weights=Org/missing,rename-with-alias=second,image=v0.36.9-broken",
 }
 
-// steps has a line for each thing that can happen in a life.
+// steps returns the general steps for a single model. Add an entry here for a new user action or event.
 func steps() []step {
 	return []step{
 		{"edit", 10, []string{
@@ -149,7 +152,7 @@ func steps() []step {
 		{"hour", 1, nil, func(w *world, _ string) {
 			w.tell("# An hour passes.")
 			w.now = w.now.Add(time.Hour)
-			clear(w.answersAt) // No answer takes so long.
+			clear(w.answersAt) // No response takes that long.
 			w.translated = 0
 			w.round()
 		}},
@@ -157,7 +160,7 @@ func steps() []step {
 		{"trip", 2, brokenVersions, (*world).roundTrip},
 		{"expect-ready", 0, nil, func(w *world, _ string) { w.expectReady() }},
 		{"end-troubles", 0, nil, func(w *world, _ string) { w.endTroubles() }},
-		// The generator puts one of these after most other steps.
+		// The generator puts "rest" or "rounds" after most other steps.
 		{"rest", 0, nil, func(w *world, _ string) {
 			w.tell("# Wait until nothing changes.")
 			w.rest()
@@ -173,7 +176,7 @@ func steps() []step {
 
 func number(text string) int32 { return int32(must(strconv.Atoi(text))) }
 
-// edit applies some edits at once, which have the form NAME=ARGUMENT,NAME=ARGUMENT.
+// edit applies one or more entries of edits in a single update. text has the form NAME=ARGUMENT,NAME=ARGUMENT.
 func (w *world) edit(text string) {
 	w.apply(func(m manifest) {
 		for edit := range strings.SplitSeq(text, ",") {
@@ -198,7 +201,7 @@ func (w *world) apply(change func(manifest)) {
 	w.noteEdit(before, m)
 }
 
-// command runs one of kubectl gangway for the model.
+// command runs a kubectl gangway command, such as "undo --to-revision=1", for the model.
 func (w *world) command(line string) {
 	args := slices.Insert(strings.Fields(line), 1, w.argument())
 	w.run(args...)
@@ -258,7 +261,7 @@ func (w *world) idle() {
 	w.decideSleep()
 }
 
-// lose lets Pods vanish with their node.
+// lose makes the kubelet evict the model's first Pod ("one"), its last Pod ("last"), or all of its Pods.
 func (w *world) lose(which string) {
 	pods := w.pods()
 	switch {
@@ -285,5 +288,5 @@ func (w *world) evictPods(pods []*corev1.Pod) {
 func (w *world) setRoom(state string) {
 	w.tell("# The cluster is %s.", state)
 	w.isFull, w.room = state == "full", w.usedRoom()
-	w.noteRollout() // One that has waited for room goes on.
+	w.noteRollout() // A rollout that was waiting for capacity continues.
 }

@@ -25,10 +25,11 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 )
 
-// store is the API server of one namespace. Its objects are replaced, never changed, as those of a cache.
+// store is an in-memory API server for one namespace, and also the simulation's clock. As in an informer cache, stored
+// objects are replaced and never modified, so clone an object before changing it.
 type store struct {
 	now time.Time
-	// objects has those of each Go type, sorted by name.
+	// objects holds the stored objects by Go type, each list sorted by name.
 	objects map[reflect.Type][]client.Object
 	// version counts the writes.
 	version int
@@ -38,7 +39,7 @@ type store struct {
 type write struct {
 	verb   string
 	object client.Object
-	// keepsSpec says that the write did not change the object's generation.
+	// keepsSpec is true if the write updated an object without changing its generation.
 	keepsSpec bool
 }
 
@@ -59,7 +60,7 @@ func all[T client.Object](s *store) (list []T) {
 	return list
 }
 
-// first returns nil if there is no object of the type.
+// first returns the first stored object of type T by name, or nil if there is none.
 func first[T client.Object](s *store) (o T) {
 	if list := s.objects[reflect.TypeFor[T]()]; len(list) > 0 {
 		return list[0].(T)
@@ -67,7 +68,7 @@ func first[T client.Object](s *store) (o T) {
 	return o
 }
 
-// named returns nil if there is no such object.
+// named returns the stored object of type T with the given name, or nil if there is none.
 func named[T client.Object](s *store, name string) (o T) {
 	o, _ = s.find(o, name).(T)
 	return o
@@ -79,7 +80,7 @@ func (s *store) index(kind reflect.Type, name string) (int, bool) {
 	return slices.BinarySearchFunc(s.objects[kind], name, func(o client.Object, name string) int { return strings.Compare(o.GetName(), name) })
 }
 
-// find returns the object with the type of like, or nil.
+// find returns the stored object that has the given name and the same type as like, or nil.
 func (s *store) find(like client.Object, name string) client.Object {
 	kind := reflect.TypeOf(like)
 	if i, found := s.index(kind, name); found {
@@ -88,7 +89,7 @@ func (s *store) find(like client.Object, name string) client.Object {
 	return nil
 }
 
-// put creates or replaces an object, which must not be changed afterwards.
+// put creates or replaces an object. The caller must not modify o afterwards.
 func (s *store) put(o client.Object) {
 	s.version++
 	s.writes = append(s.writes, write{verb: "put", object: o})
@@ -115,7 +116,8 @@ func (s *store) put(o client.Object) {
 
 const gracePeriod = 30 * time.Second
 
-// delete lets a Pod on a node terminate first.
+// delete deletes an object as the API server does: a Pod that is running on a node only gets a deletion timestamp, and
+// other objects are removed immediately.
 func (s *store) delete(o client.Object) {
 	pod, isPod := o.(*corev1.Pod)
 	switch {
@@ -172,14 +174,15 @@ func isSelected(o client.Object, options *client.ListOptions) bool {
 	return options.LabelSelector == nil || options.LabelSelector.Matches(labels.Set(o.GetLabels()))
 }
 
-// HasKind says that Volcano and the Gateway API are installed.
+// HasKind reports the kinds of Volcano and the Gateway API as installed.
 func (*store) HasKind(kind schema.GroupVersionKind) (bool, error) {
 	return kind.Group == gatewayv1.GroupName || kind.Group == schedulingv1beta1.SchemeGroupVersion.Group, nil
 }
 
 func (*store) HasSpecField(schema.GroupVersionKind, string) (bool, error) { return true, nil }
 
-// cache is a store whose objects have passed the transform by which a program saves memory.
+// cache is a copy of the store in which every object has passed through the informer transform that a Gangway component
+// uses to save memory.
 type cache struct {
 	store
 	transform func(any) (any, error)
@@ -190,7 +193,7 @@ func newCache(transform func(any) (any, error)) *cache {
 	return &cache{transform: transform, reduced: map[client.Object]client.Object{}}
 }
 
-// follow takes the objects of a store for which keep is true.
+// follow updates the cache with the objects in s for which keep returns true.
 func (c *cache) follow(s *store, keep func(client.Object) bool) {
 	if c.version == s.version {
 		return
@@ -209,7 +212,7 @@ func (c *cache) follow(s *store, keep func(client.Object) bool) {
 	}
 }
 
-// must is for errors that only a fault of the test can cause.
+// must returns value, or panics if err is not nil. Use it for errors that only a bug in the test can cause.
 func must[T any](value T, err error) T {
 	check(err)
 	return value

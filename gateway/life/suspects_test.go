@@ -12,10 +12,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// This file checks the second half of invariant 9: if one new Pod fails requests that another new Pod serves, Gangway blames that
-// Pod and not the version, why names the Pod and its node, and the hold ends when the Pod is deleted.
+// This file checks the second half of invariant 9. If one new Pod fails requests that another new Pod serves, Gangway
+// blames that Pod and not the version, kubectl gangway why names the Pod and its node, and the rollout's hold ends when
+// the Pod is deleted.
 
-// maxRoundsUntilTwoNewPods leaves time for two replicas to load and to pass minReadySeconds.
+// maxRoundsUntilTwoNewPods limits the wait for two new servers. It leaves time for two replicas to load and to pass
+// minReadySeconds.
 const maxRoundsUntilTwoNewPods = 40
 
 func (w *world) hasFaultyGPU(p *corev1.Pod) bool { return p.UID == w.faultyPod }
@@ -24,7 +26,8 @@ func (w *world) saysNewPodFails() bool {
 	return slices.ContainsFunc(w.conditions(), func(c metav1.Condition) bool { return c.Reason == workloadv1alpha1.ReasonNewPodFails })
 }
 
-// rollOntoFaultyGPU rolls out a good version, breaks the GPU of its second Pod, and follows Gangway's advice.
+// rollOntoFaultyGPU rolls out a good version, breaks the GPU of its second Pod, and checks that Gangway blames that
+// Pod. It then follows Gangway's advice to remove the Pod, and checks that the hold ends.
 func (w *world) rollOntoFaultyGPU() {
 	w.edit("image=v0.36.7")
 	var victim *corev1.Pod
@@ -43,7 +46,8 @@ func (w *world) rollOntoFaultyGPU() {
 		w.round()
 	}
 	if !w.saysNewPodFails() {
-		// The rollout can remove the last old Pod before there is enough evidence. checkHold reports a verdict on the version.
+		// The rollout can remove the last old Pod before there is enough evidence. If Gangway wrongly blames the
+		// version, checkHold reports that.
 		return
 	}
 	w.suspects++
@@ -59,7 +63,8 @@ func (w *world) rollOntoFaultyGPU() {
 	}
 }
 
-// secondNewServer returns a new Pod that gets requests beside another new Pod that has served some, or nil. The old Pods must work.
+// secondNewServer returns a new Pod that gets requests alongside at least one other new Pod and one old Pod, all of
+// which work. It returns nil if there is no such Pod.
 func (w *world) secondNewServer() *corev1.Pod {
 	names := slices.Sorted(maps.Keys(w.load))
 	if len(names) != 1 {

@@ -11,27 +11,34 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
-// This file has promise 5, for the models of a team:
-//   - A model for which requests keep coming gets its turn within a bound, if idle or failing models hold enough room.
-//   - Nobody sleeps in vain: the room was needed, and the model for which it was freed gets nodes and loads.
-//   - No request is cut, and no model wakes or gives way unless requests ask for that.
-//   - Nobody gives way for a lower priority, or for a model whose turn has just failed.
-//   - A model keeps its room while it is busy, loads or recovers.
-//   - Equal models get their turns in the order of waiting. A model whose Pods the scheduler has refused loses its place.
-//   - Only further replicas without nodes are withheld, and only while a turn is under way.
+// This file checks invariant 5, which covers model swapping in a team:
 //
-// The exception is that GPUs are not reserved, which docs/turns.md has as a limit. A turn can lose its room to Pods
-// that take no turns or are never withheld, to a Pod that does not stop, or to a change by the user. A Pod that vanishes at once
-// leaves no time to withhold anything, so its room can go to the further replicas of another model.
+//   - A model that keeps getting requests is swapped in within a time limit, if idle or failing models occupy enough
+//     GPUs.
+//   - No model is swapped out needlessly: its GPUs were needed, and the model for which they were freed gets nodes and
+//     loads.
+//   - No request is interrupted, and no model is swapped in or out unless requests call for it.
+//   - No model yields its GPUs to a model with a lower priority, or to a model whose last swap-in has just failed.
+//   - A model keeps its GPUs while it is busy, loading or recovering.
+//   - Equal models are swapped in in the order in which they began to wait. A model whose Pods the scheduler has
+//     rejected loses its position.
+//   - Only additional replicas without nodes are withheld (removed so that they cannot take the freed GPUs), and only
+//     during a swap.
+//
+// The exception is that the scheduler does not reserve the freed GPUs, which docs/turns.md documents as a limit. A swap
+// can lose its GPUs to Pods that do not take part in swapping or are never withheld, to a Pod that does not stop, or to
+// a change by the user. A Pod that disappears instantly leaves no time to withhold anything, so its GPUs can go to
+// another model's additional replicas.
 
 const (
-	// turnTime bounds the wait for a turn, without the time in which Pods stop.
+	// swapTime limits how long a model may wait to be swapped in, excluding the time during which Pods are terminating.
 	turnTime = 90 * time.Second
-	// lag is how long Gangway may act on a state that has passed.
+	// lag is how long Gangway may keep acting on outdated state.
 	lag = 2 * roundTime
 )
 
-// checkWait follows each round.
+// checkWait checks that a requested model is swapped in within swapTime, gets nodes if other models yielded their GPUs
+// to it, and returns with the same Pods. It runs after each round.
 func (m *member) checkWait(elapsed time.Duration) {
 	if m.team.hasForeignRival() || m.team.hasStuckPod() {
 		m.upsetAt = m.now
@@ -85,7 +92,7 @@ func (m *member) mayDisplace(other *member) bool {
 		return false
 	case other.hasFailed():
 		return true
-	case m.isInWindow(): // A model in a window does not swap back with a model that answers in its place.
+	case m.isInWindow(): // While a schedule is active, m does not swap back and forth with a model that serves its requests.
 	case other.answersFor(m) && !m.hasHeldRequest(), m.fallsBackSoonTo(other):
 		return false
 	}
@@ -94,7 +101,8 @@ func (m *member) mayDisplace(other *member) bool {
 
 func (m *member) canYield() bool { return m.asleep().Reason != swapstate.ReasonCannotYield }
 
-// checkDecision follows each pass of the leader.
+// checkDecision checks how the control plane's leader has changed the model's swapping state from before. It runs after
+// each of the leader's passes.
 func (m *member) checkDecision(before standing) {
 	now := m.standing()
 	if now.isAsleep && slices.ContainsFunc(only(m.pods(), isPlaced), m.hasOpenRequest) {
@@ -114,12 +122,13 @@ func (m *member) checkDecision(before standing) {
 	}
 }
 
-// checkSleep is for a model that has just been told to sleep.
+// checkScaleToZero checks the decision to scale the model to zero, right after the control plane has made it.
 func (m *member) checkSleep() {
 	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleep().Reason == swapstate.ReasonFailedToStart
 	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
-	// A model that wakes just as a Pod of an outdated group fails can take its room, which docs/turns.md has as a limit. The spec
-	// does not show the roles of that group, so only the record of the recovery keeps the room.
+	// A model that is activated just as a Pod of an outdated ServingGroup fails can take that Pod's GPUs, which
+	// docs/turns.md documents as a limit. The spec does not show that group's roles, so only the recovery's status
+	// record protects its GPUs.
 	isLeftBehind := func(p *corev1.Pod) bool { return isPlaced(p) && m.struck.Has(p.UID) && revisionOf(p) != m.newVersion() }
 	hasLostPartner := m.waitsForRoom() && m.placedReplicas() == 0 && slices.ContainsFunc(m.pods(), isLeftBehind)
 	switch {
@@ -148,7 +157,8 @@ func (m *member) checkSleep() {
 
 var foreignPodTookRoom = invariantexceptions.New("another tool's Pod took a recovering model's GPUs before any other model got a turn")
 
-// checkLostNodes is for a model whose new Pods have found no room after a recovery or a rollout.
+// checkLostNodes runs for a model whose new Pods found no capacity after a recovery or a rollout. It checks that no
+// other model was swapped in onto the GPUs in the meantime.
 func (m *member) checkLostNodes() {
 	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.placedReplicas() == 1 })
 	lostToForeignPod := !m.team.foreignPlacedAt.Before(m.hadNodesAt) &&
@@ -164,7 +174,7 @@ func (m *member) checkGivingWay() {
 		m.violate("slept in vain: %s gives way, and no model has a turn", m)
 	}
 	if turnsOverlap.Applies(len(helped) != 1) {
-		return // The judge cannot tell for which model this model gave way.
+		return // The check cannot tell to which model this model yielded its GPUs.
 	}
 	next := helped[0]
 	next.helpedAt = m.now
@@ -190,8 +200,8 @@ func (m *member) checkGivingWay() {
 	}
 }
 
-// hasUncertainRoom reports whether GPUs that will be free may not count: a Pod is stuck, a recovery keeps them, or a Pod that
-// takes no turns waits for them.
+// hasUncertainCapacity reports whether Gangway may disregard GPUs that are about to be free, because a Pod is stuck
+// terminating, a recovery needs them, or a Pod that does not take part in swapping is waiting for them.
 func (t *team) hasUncertainRoom() bool {
 	isStarting := func(m *member) bool {
 		return !m.isIdle && !m.standing().hasTurn() && !m.hasPlacedReplica() && m.replicas() > 0
@@ -203,7 +213,8 @@ func (t *team) hasStuckPod() bool {
 	return slices.ContainsFunc(t.allPods(), func(p *corev1.Pod) bool { return isTerminating(p) && t.Since(p.DeletionTimestamp.Time) > gracePeriod })
 }
 
-// checkNewTurn is for a sleeping model whose turn has just come.
+// checkSwapIn runs when a model that is scaled to zero has just been chosen for a swap. It checks that the model was
+// requested, and that no equal model has waited longer.
 func (m *member) checkNewTurn() {
 	m.turnAt = m.now
 	if !m.wasWanted(lag) {
@@ -220,7 +231,8 @@ func (m *member) checkNewTurn() {
 	}
 }
 
-// checkWithholding is for a model that is told to withhold its further replicas.
+// checkWithholding runs for a model that is told to withhold its additional replicas. It checks that another model is
+// being swapped in or is recovering.
 func (m *member) checkWithholding() {
 	isFreeingRoom := slices.ContainsFunc(m.team.members, func(other *member) bool { return other.standing().phase == swapstate.Asked })
 	isUnderWay := slices.ContainsFunc(m.team.members, func(other *member) bool {
@@ -233,7 +245,8 @@ func (m *member) checkWithholding() {
 	}
 }
 
-// checkWithheldPods gets the Pods that a model had before a pass of the manager.
+// checkWithheldPods checks that withholding removed only the pending Pods of additional replicas. before holds the
+// model's Pods before the manager pass.
 func (m *member) checkWithheldPods(before []*corev1.Pod) {
 	if m.isIdle || !m.standing().withholds || withheldOrChanged.Applies(m.Since(m.changedAt) < time.Minute || m.hasFailingImage()) {
 		return
@@ -251,7 +264,7 @@ func (m *member) checkWithheldPods(before []*corev1.Pod) {
 	}
 }
 
-// checkNothingIsWithheld is for a team at rest.
+// checkNothingIsWithheld checks that no replicas are withheld and no swap is left unfinished once the team is at rest.
 func (m *member) checkNothingIsWithheld() {
 	if s := m.standing(); s.withholds || s.phase == swapstate.Asked || s.phase == swapstate.Next {
 		m.violate("turn left: nothing changes any more, and %s is %+v", m, s)

@@ -15,10 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// The real swapping logic runs on reports from two proxy Pods, and the checker counts free GPUs independently. The mock
-// scheduler counts only GPUs.
-
-// This file has the scripts of teams. A line that begins with the name of a model creates that model, or is a step for it:
+// This file defines the steps and features for team scripts. A line that begins with a model's name either creates that
+// model or is a step for it:
 //
 //	team nodes=2+1 quota=2
 //	a ModelServing loads-slowly
@@ -26,13 +24,18 @@ import (
 //	a autoscale model
 //	wait 2m
 
+// The real swapping logic runs on reports from two proxy Pods, and the checks count free GPUs independently. The mock
+// scheduler counts only GPUs.
+
 const (
 	yieldTime = 15 * time.Second
-	// progressDeadline is far below the default, so that short lives reach it.
+	// progressDeadline is the progress deadline of a team's ModelServings. It is far below the default, so that short
+	// lives reach it.
 	progressDeadline = 4 * time.Minute
 )
 
-// teamSteps are the steps that concern no single model. The first line of a script can have them as NAME=ARGUMENT.
+// teamSteps holds the steps that apply to the whole team instead of one model. A script's first line can also list them
+// as NAME=ARGUMENT.
 var teamSteps = map[string]func(t *team, argument string){
 	"nodes": (*team).setNodes, "quota": (*team).setQuota, "queue": (*team).setQueue, "foreign": (*team).setForeignPod,
 	// The engines that are serving on the node do not notice that its GPU breaks.
@@ -85,7 +88,7 @@ var teamSteps = map[string]func(t *team, argument string){
 // addAlternatingClients takes a list of models, as in "a,b". Each model gets requests at a fixed rate, and the requests are
 // staggered so that every model is idle from time to time, but never all of them at once.
 func (t *team) addAlternatingClients(list string) {
-	// A model is in use for answerTime and yieldTime after each request, which is longer than the gap.
+	// A model is in use for responseTime plus yieldTime after each request, which is longer than the gap.
 	const gap = 30 * time.Second
 	models := strings.Split(list, ",")
 	t.tell("# Every %s, a request arrives for the next of %v.", gap, models)
@@ -94,7 +97,8 @@ func (t *team) addAlternatingClients(list string) {
 	}
 }
 
-// memberSteps add to the steps of a single model. The generator does not draw "has" and "says", with which a script states a result.
+// memberSteps holds the steps that a team member has in addition to the steps for a single model. The generator never
+// picks "has" and "says", which scripts use to assert a result.
 var memberSteps = map[string]func(m *member, argument string){
 	"follow-advice": func(m *member, _ string) { m.followAdvice() },
 	"says": func(m *member, text string) {
@@ -125,7 +129,7 @@ func (t *team) play(lines ...string) {
 			t.add(subject, name, strings.Fields(argument))
 		case len(subject) > 1:
 			panic(fmt.Sprintf("there is no step %q", subject))
-		case m == nil: // The script has been shrunk.
+		case m == nil: // Shrinking has removed the line that creates this model.
 		case memberSteps[name] != nil:
 			memberSteps[name](m, argument)
 		default:
@@ -135,7 +139,8 @@ func (t *team) play(lines ...string) {
 	}
 }
 
-// memberFeatures add to the features of a single model, and come after them.
+// memberFeatures returns the features that a team member can have in addition to the general features, which are
+// applied first. Some of them modify p.
 func memberFeatures(p *pace) []feature {
 	tag := func(suffix string) func(manifest) { return func(m manifest) { edits["image"](m, "v0.36.0"+suffix) } }
 	return []feature{
@@ -161,12 +166,13 @@ func memberFeatures(p *pace) []feature {
 		{"lacks-its-image", "", 3, tag(brokenTag)},
 		{"loads-slowly", "", 50, func(manifest) { p.load = 90 * time.Second }},
 		{"stops-slowly", "", 50, func(manifest) { p.stop = gracePeriod }},
-		// A driver that hangs keeps these Pods far beyond their grace period.
+		// A hung driver keeps these Pods terminating far beyond their grace period.
 		{"gets-stuck", "", 6, func(manifest) { p.stop = gracePeriod + 80*time.Second }},
 	}
 }
 
-// add creates a model that takes turns, with one replica and one GPU for each Pod.
+// add creates a team member with the features named in with. By default, it takes part in model swapping, and has one
+// replica and one GPU for each Pod.
 func (t *team) add(name, kind string, with []string) {
 	m := &member{world: t.newWorld(name), nodeFailures: nodeFailures{lastCrashOn: map[string]time.Time{}}}
 	for i := range m.planes {
@@ -227,12 +233,13 @@ func (m manifest) setScaleToZero(s *workloadv1alpha1.ScaleToZero) {
 	}
 }
 
-// sharedFeatures are the features of a single model that bear on turns, with the percent of the members that have them.
+// sharedFeatures maps the general features that affect model swapping to the percentage of team members that have them.
 var sharedFeatures = map[string]int{
 	"pair": 12, "workers": 10, "weights-on-a-claim": 8, "recovers-in-place": 25, "four-replicas": 8, "in-place": 15, "surge": 40,
 }
 
-// teamUrn has the steps that the generator draws. X and Y stand for two different models.
+// teamStepChoices lists the steps from which the generator picks for a team. X and Y are placeholders for two different
+// models.
 var teamUrn = []step{
 	{name: "clients", weight: 12, arguments: []string{"X=1", "X=1", "X=0", "X=0", "X=18", "chat=2", "chat=0"}},
 	{name: "ask X", weight: 8},
@@ -255,7 +262,7 @@ var teamUrn = []step{
 	{name: "drain; X follow-advice; uncordon", weight: 1},
 }
 
-// mixedSizesPercent is the share of the teams in which a large model competes with several small ones.
+// mixedSizesPercent is the percentage of teams in which a large model competes with several small models.
 const mixedSizesPercent = 30
 
 func drawTeam(random *rand.Rand) life {
@@ -284,8 +291,8 @@ func drawTeamSteps(random *rand.Rand, models []string, steps int) (script life) 
 	return append(script, "rest")
 }
 
-// drawMixedSizes fills the GPUs with small models that have light or constant traffic, and then requests a large model, c.
-// drawTeam's other teams would hardly ever reach that state by chance.
+// drawMixedSizes generates a team life that fills the GPUs with small models that have light or constant traffic, and
+// then requests a large model, c. drawTeam's other teams would hardly ever reach that state by chance.
 func drawMixedSizes(random *rand.Rand) life {
 	layouts := []struct{ capacity, small, large string }{
 		{"nodes=2", "a,b", "two-gpus"},
@@ -311,7 +318,7 @@ func drawMixedSizes(random *rand.Rand) life {
 	if layout.large != "pair" {
 		largeKind = pick(random, modelServing, vllmService)
 	}
-	// f is a small model without a GPU, which competes with c for the idle ones.
+	// f is a small model that gets no GPU at first, and competes with c for the GPUs of idle models.
 	script = append(script, "rest", "c "+largeKind+" "+layout.large+drawTraits(), "f "+modelServing+drawTraits(), "rest")
 
 	random.Shuffle(len(small), func(i, j int) { small[i], small[j] = small[j], small[i] })

@@ -18,32 +18,36 @@ import (
 )
 
 const (
-	// teamOfModels is the first word of a life in which models share GPUs.
+	// teamOfModels is the first word of a script in which several models share GPUs.
 	teamOfModels = "team"
-	// reactionTime is the length of a round after a write. The decision gives the manager and the scheduler only seconds.
+	// reactionTime is the length of a round that follows a write. It is short because the swapping logic gives the
+	// manager and the scheduler only seconds to react.
 	reactionTime = 2 * time.Second
 )
 
-// team is a namespace whose models take turns on few GPUs. Nothing but the real decision lets them sleep and wake.
+// team simulates a namespace whose models share a few GPUs through model swapping. Each model has its own world on the
+// shared cluster. The team has its own round, a scheduler that counts GPUs, and clients that send individual requests.
+// Only the real swapping logic scales the models to zero and activates them.
 type team struct {
 	*cluster
 	members []*member
 	traffic
-	// packs says that the scheduler prefers the fullest node.
+	// packs is true if the scheduler prefers the fullest node instead of the emptiest.
 	packs bool
-	// ignoresPreferences is true if other scores outweigh a Pod's preferred node affinity.
+	// ignoresPreferences is true if the scheduler's other scores outweigh a Pod's preferred node affinity.
 	ignoresPreferences bool
-	// roundBegan is the version of the store before the last round.
+	// roundBegan is the store's version at the start of the last round.
 	roundBegan int
-	// recheckAt is when the leader's last pass wants to run again.
+	// recheckAt is when the control plane's leader has asked to make its next pass.
 	recheckAt time.Time
 	// foreignPlacedAt is when a Pod that belongs to no model last got a node.
 	foreignPlacedAt time.Time
-	// hasRefusal says that admission has refused a new model.
+	// hasRejection is true if admission has rejected a new model.
 	hasRefusal bool
 }
 
-// member is a model of a team.
+// teamMember is one model in a team. It combines the model's world with its state in the two proxy Pods, and with what
+// the swapping checks remember about it.
 type member struct {
 	*world
 	planes [2]plane
@@ -74,7 +78,7 @@ func (t *team) live(script life) (isAccepted bool) {
 	return !t.hasRefusal
 }
 
-// member returns nil if there is no such model.
+// member returns the team's model with the given name, or nil if there is none.
 func (t *team) member(name string) *member {
 	for _, m := range t.members {
 		if m.name == name {
@@ -84,7 +88,7 @@ func (t *team) member(name string) *member {
 	return nil
 }
 
-// those returns the members for which a condition holds.
+// membersWhere returns the team's models for which holds returns true.
 func (t *team) those(holds func(*member) bool) []*member {
 	return slices.DeleteFunc(slices.Clone(t.members), func(m *member) bool { return !holds(m) })
 }
@@ -95,8 +99,8 @@ func (m *member) turn() swapstate.State { return swapstate.Read(m.decided) }
 
 func (m *member) takesTurns() bool { return modelbackends.ScaleToZero(m.model()).Yield > 0 }
 
-// round lets each part of the cluster act once. The scheduler follows the kubelets, so a Pod that waits takes freed GPUs before
-// Gangway hears of them.
+// round advances the clock, lets each part of the cluster act once, and runs the checks. The scheduler runs after the
+// kubelets, so a pending Pod takes freed GPUs before Gangway learns of them.
 func (t *team) round() {
 	elapsed := t.roundLength()
 	t.now, t.roundBegan = t.now.Add(elapsed), t.version
@@ -165,7 +169,8 @@ func (t *team) publish() {
 	}
 }
 
-// decide makes one pass of the leader. A pass knows only what the routes store, so each could be the first of a new leader.
+// decide runs one pass of the real swapping logic, as the control plane's leader does, and checks its decisions. A pass
+// knows only what the routes store, so any pass could be the first of a new leader.
 func (t *team) decide() {
 	var pass scaletozero.Pass
 	before := map[*member]standing{}
@@ -176,7 +181,7 @@ func (t *team) decide() {
 				Settings: s, Pool: namespace, Conditions: m.decided, Reports: m.witnesses(),
 			})
 		} else if meta.RemoveStatusCondition(&m.decided, swapstate.ConditionType) {
-			m.writeRouteStatus() // Package status does the same for a model that no longer takes turns.
+			m.writeRouteStatus() // Package status does the same for a model that no longer takes part in swapping.
 		}
 	}
 	decisions, recheckAt, err := pass.Decide(context.Background(), t.store, t.now)
@@ -217,7 +222,8 @@ func (t *team) wait(d time.Duration) {
 	}
 }
 
-// rest lets rounds pass until nothing is written any more. If something keeps the models moving, it only waits.
+// rest runs rounds until no object is written any more, and reports whether the team came to rest. If intermittent
+// clients or failing images keep the models changing, it only waits for a fixed time.
 func (t *team) rest() (isAtRest bool) {
 	const quietTime = quietRounds * roundTime
 	if teamNeverRests.Applies(t.hasPausingClients() || slices.ContainsFunc(t.members, (*member).hasFailingImage)) {
@@ -243,7 +249,8 @@ func (t *team) rest() (isAtRest bool) {
 	return t.violation == nil
 }
 
-// endTroubles is the last step of each life. With room and requests for all, each model must become what its spec says.
+// endTroubles is the last step of every team life. It repairs all failures, provides capacity and requests for every
+// model, and checks that each model then matches its spec.
 func (t *team) endTroubles() {
 	t.tell("# All troubles end.")
 	t.clients = nil
@@ -260,7 +267,7 @@ func (t *team) endTroubles() {
 	}
 	t.wait(time.Minute)
 	if slices.ContainsFunc(t.members, func(m *member) bool { return !m.isHealthy() || m.placedReplicas() != m.replicas() }) {
-		t.wait(15 * time.Minute) // The back-offs of recoveries run out.
+		t.wait(15 * time.Minute) // Wait for the recovery backoffs to expire.
 	}
 	t.rest()
 	for _, m := range t.members {

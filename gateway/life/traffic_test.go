@@ -12,25 +12,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// This file has the clients of a team, and their requests in two data planes. What a data plane reports is the real code.
+// This file simulates a team's clients, and their requests in two proxy Pods. Real code computes what each proxy Pod
+// reports to the control plane.
 
-// traffic is the part of a team that sends requests.
+// traffic holds a team's clients and their open requests.
 type traffic struct {
 	clients  []*caller
 	requests []*request
-	// sent counts the requests. Each is a conversation of its own, and the data planes get them in turns.
+	// sent counts the requests. Each request is a separate conversation, and the proxy Pods get them alternately.
 	sent int
-	// bouncedAt is the last time at which a request timed out in a way that keeps the models from coming to rest. Either its fallback
-	// had no server either, or its fallback has become idle during the wait, and will do so again before a rest is complete.
+	// bouncedAt is the last time at which a request timed out in a way that keeps the models from coming to rest.
+	// Either the fallback model had no server either, or it became idle during the wait, and will do so again before a
+	// "rest" step completes.
 	bouncedAt time.Time
-	// offers has the models behind each name that was asked for since the last translation.
+	// offers caches the models that can get each name that was requested since the last translation.
 	offers map[string][]offer
 }
 
-// caller is a client that sends one request after another.
+// caller is a simulated client that sends one request after another for a model name.
 type caller struct {
 	name string
-	// pause is the time between its requests. With a patience, it leaves if it is held for so long.
+	// pause is the time between the client's requests. If patience is set, the client cancels a request that has been
+	// buffered for that long.
 	pause, patience time.Duration
 	// interval, if set, makes the client send at a fixed rate without waiting for responses. It replaces pause.
 	interval  time.Duration
@@ -39,32 +42,36 @@ type caller struct {
 }
 
 type request struct {
-	// left is the model that the request has left for a fallback. It gets the request back if it wakes first.
+	// left is the model from which the request was diverted to a fallback model. It gets the request back if it can
+	// serve before the fallback does.
 	left *member
 	*caller
 	number int
-	// at is the model that holds or answers the request, and askedFor is that model's name in the request.
+	// at is the model that buffers or serves the request, and askedFor is the name under which the request reached that
+	// model.
 	at       *member
 	askedFor string
-	// pod is nil while the request is held. since is when the hold or the answer began.
+	// pod is the Pod that serves the request, or nil while the request is buffered. since is when the buffering or the
+	// response began.
 	pod   *corev1.Pod
 	since time.Time
 }
 
-// offer is what one model does with the requests for a name.
+// offer describes how one model handles requests for a name: its route's destination, and the Pods that can serve them.
 type offer struct {
 	model *member
 	destination
 	pods []*corev1.Pod
 }
 
-// plane is what one data plane knows of a model.
+// proxyState is what one proxy Pod knows about a model: its request activity and its scale-to-zero settings.
 type plane struct {
 	*demand.Tracker
 	settings demand.Settings
 }
 
-// configurePlanes gives the second data plane its settings a round after the first.
+// configureProxies passes the model's scale-to-zero settings to both proxy Pods. The second proxy Pod gets them one
+// round after the first.
 func (m *member) configurePlanes() {
 	m.planes[0].settings, m.planes[1].settings = m.sleepSettings(), m.planes[0].settings
 	for _, p := range m.planes {
@@ -122,7 +129,8 @@ func (o offer) readinessFor(r *request) modelrouting.Readiness {
 	return modelrouting.Down
 }
 
-// hasPausingClients includes the clients of a shared alias, whose requests reach a model with a small share only now and then.
+// hasPausingClients reports whether any model gets only intermittent requests. That includes the clients of a shared
+// alias, whose requests only occasionally reach a model with a small traffic weight.
 func (t *team) hasPausingClients() bool {
 	return slices.ContainsFunc(t.clients, func(c *caller) bool {
 		return c.pause > 0 || c.interval > 0 || len(t.those(func(m *member) bool { return m.lists(c.name) })) > 1
@@ -168,7 +176,7 @@ func (t *team) runRequests() {
 	}
 }
 
-// countRequests tells the autoscaler and the drains of the open requests.
+// countRequests updates the model's open requests, which the autoscaler and the drain reports read.
 func (m *member) countRequests() {
 	clear(m.load)
 	clear(m.answersAt)

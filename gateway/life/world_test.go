@@ -27,74 +27,84 @@ import (
 
 const (
 	namespace = "default"
-	// roundTime is short enough for the autoscaler, which distrusts what it has seen before a longer gap.
+	// roundTime is the simulated time between rounds. It is short enough for the autoscaler, which distrusts its load
+	// history after a longer gap.
 	roundTime = 10 * time.Second
-	// A model is at rest after quietRounds without a write. That is longer than the drains and the delay of the autoscaler.
+	// quietRounds is the number of rounds without a write after which a model counts as at rest. Together they last
+	// longer than a drain or the autoscaler's scale-down delay.
 	quietRounds = 12
 	maxRounds   = 500
-	// Engines that keep crashing never come to rest, so a rest ends after crashRounds.
+	// crashRounds limits a "rest" step if engines keep crashing, because such a model never comes to rest.
 	crashRounds = 60
 )
 
-// cluster has what all models of a life share.
+// cluster holds what all models in a life share: the mock API server with its clock, the machines, the control plane
+// and the data plane. It also records the first violation, which ends the life.
 type cluster struct {
 	usesDRA bool
 	*store
 	// team is nil unless the models share GPUs.
 	team *team
-	// machines are indexed by the name of the node.
+	// machines holds the true state of each node, by node name.
 	machines map[string]*machine
 
 	kubectl      *kubectl
 	observer     *observe.Observer
 	controlPlane *cache
 	translator   *translate.Translator
-	// translated is the version of the store in the last translation.
+	// translated is the store's version at the control plane's last translation. Setting it to 0 forces a new
+	// translation.
 	translated  int
 	translation *translate.Result
 	dataPlane   *dataPlane
 
-	// The words before the colon of a violation identify its kind.
+	// violation is the first invariant violation, or nil. The words before its first colon identify its kind.
 	violation error
-	// transcript tells a person how to do the same on a cluster.
+	// transcript lists the kubectl commands and events that reproduce the life on a real cluster. The tell method
+	// appends to it.
 	transcript *strings.Builder
 }
 
-// world is a cluster as one model behind Gangway's own Gateway sees it.
+// world is the simulation of one model behind Gangway's own Gateway. It holds the state of the model's mock Kubernetes
+// components, its clients and its manager, and embeds the checker's state. Steps are functions on a world, and round
+// advances it. The worlds of all models in a life share one cluster.
 type world struct {
 	*cluster
 	name string
-	// peer is nil unless there is a second model.
+	// peer is the world of the second model, or nil if there is none.
 	peer *world
 
-	// isFull limits the Pods with a node to room.
+	// isFull is true if the cluster is full, in which case at most podLimit of the model's Pods can have a node.
 	isFull     bool
 	room       int
 	deployment deployment
 	pace       pace
-	// spreads says that the scheduler prefers the emptiest node. With failsEverywhere, each start of an engine fails.
+	// spreads is true if the scheduler prefers the emptiest node. failsEverywhere is true if every engine startup
+	// fails, on any node.
 	spreads, failsEverywhere bool
-	// crashes counts the exits of engines by the name of the Pod, but only of engines that have started since crashesSince.
+	// crashes counts engine exits by Pod name, but only for engines that have started since crashesSince.
 	crashes      map[string]int
 	crashesSince time.Time
-	// load has the open requests by name. hasNoRequests says that there were none for scaleToZero.idleSeconds, and isIdle that
-	// the route lets the model sleep.
+	// load holds the number of open requests by model name. hasNoRequests is true if there have been no requests for
+	// scaleToZero.idleSeconds, and isIdle is true if the route's status lets the model scale to zero.
 	load                  map[string]int
 	hasNoRequests, isIdle bool
-	// answersAt has the Pods with an open request, and when the last one ends.
+	// openUntil maps each Pod with an open request to the time at which its last request ends.
 	answersAt map[types.UID]time.Time
-	// chats counts the requests that each Pod has got.
+	// chats counts the chat requests that each Pod has received.
 	chats map[types.UID]int
 	tally revisionerrors.Tally
-	// faultyPod passes its probes and fails every request, because of its GPU.
+	// faultyPod is a Pod that passes its probes but fails every request because of its GPU.
 	faultyPod types.UID
-	// decided has the route's conditions for windows and, in a team, for sleep and turns.
+	// decided holds the route conditions that the control plane's leader has set for schedule windows and, in a team,
+	// for scaling to zero and swapping.
 	decided []metav1.Condition
 
-	// warnings are those of the last admission.
+	// warnings holds the warnings from the last admission check.
 	warnings []validating.Warning
 
-	// planned is the version of the store in the manager's last pass, and faults are the writes that have failed in that pass.
+	// planned is the store's version at the manager's last pass, and failedWrites holds the writes that failed in that
+	// pass.
 	planned    int
 	faults     []action.Fault
 	lastWrite  action.Action
@@ -136,7 +146,7 @@ func (c *cluster) addGateway(name string) {
 	})
 }
 
-// Either modelServing or vllmService is nil.
+// modelServing returns the model if it is a ModelServing, and nil if it is a VLLMService.
 func (w *world) modelServing() *workloadv1alpha1.ModelServing {
 	return named[*workloadv1alpha1.ModelServing](w.store, w.name)
 }
@@ -156,7 +166,7 @@ func (w *world) model() client.Object {
 	return w.vllmService()
 }
 
-// argument is the model in a command.
+// argument returns the model's name as a kubectl argument, such as "ms/m".
 func (w *world) argument() string {
 	if w.modelServing() != nil {
 		return "ms/" + w.name
@@ -175,7 +185,8 @@ func (c *cluster) tell(format string, args ...any) {
 	fmt.Fprintf(c.transcript, format+"\n", args...)
 }
 
-// round lets each part of the cluster act once, and checks the promises after the manager and after the Pods.
+// round advances the clock by roundTime and lets each part of the cluster act once. It checks the invariants after the
+// manager has acted, and again after the Pods have changed.
 func (w *world) round() {
 	w.now = w.now.Add(roundTime)
 	hasPlanned := w.runManager()
@@ -212,7 +223,7 @@ func (w *world) publish() {
 	}
 }
 
-// rest lets rounds pass until nothing changes any more.
+// rest runs rounds until no object has changed for quietRounds, and then runs the checks that apply to a model at rest.
 func (w *world) rest() {
 	forecast := w.forecast()
 	w.alarm = ""
@@ -236,7 +247,7 @@ func (w *world) rest() {
 	w.checkWhyNamesNode()
 }
 
-// isHealthy reports whether all Pods are Ready, and nothing keeps others from starting.
+// isHealthy reports whether all of the model's Pods are Ready, and nothing would keep new Pods from starting.
 func (w *world) isHealthy() bool {
 	m := editable(w.model())
 	isNotReady := func(p *corev1.Pod) bool { return !isReady(p) || isEvicted(p) }

@@ -1,5 +1,5 @@
-// Package gangwaytesting builds objects for tests, and has the helpers that most tests share. Helpers that need a client of
-// Kubernetes belong in package kubetest.
+// Package gangwaytesting provides builders for Gangway's objects, and the helpers that most tests share, such as
+// polling and golden files. Helpers that need a Kubernetes client belong in package kubetest.
 package gangwaytesting
 
 import (
@@ -15,16 +15,17 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// DefaultNamespace is the namespace of objects for which a test sets no other.
+// DefaultNamespace is the namespace of built objects unless a test sets another.
 const DefaultNamespace = "default"
 
-// ModelServingWrapper wraps a ModelServing.
+// ModelServingWrapper builds a ModelServing with chained setters. Create one with MakeModelServing, and call Obj to get
+// the result.
 type ModelServingWrapper struct {
 	workloadv1alpha1.ModelServing
 }
 
-// MakeModelServing returns a ModelServing without roles, with the defaults that the API server sets.
-// Its UID is "<name>-uid", its generation 1.
+// MakeModelServing starts building a ModelServing that has no roles and has the defaults that the API server sets. Its
+// UID is "<name>-uid", and its generation is 1.
 func MakeModelServing(name string) *ModelServingWrapper {
 	return &ModelServingWrapper{workloadv1alpha1.ModelServing{
 		TypeMeta: metav1.TypeMeta{
@@ -50,10 +51,10 @@ func MakeModelServing(name string) *ModelServingWrapper {
 	}}
 }
 
-// Obj returns the ModelServing.
+// Obj returns the wrapped ModelServing, without copying it.
 func (w *ModelServingWrapper) Obj() *workloadv1alpha1.ModelServing { return &w.ModelServing }
 
-// Clone returns an independent copy.
+// Clone returns a deep copy of the builder.
 func (w *ModelServingWrapper) Clone() *ModelServingWrapper {
 	return &ModelServingWrapper{*w.DeepCopy()}
 }
@@ -64,7 +65,7 @@ func (w *ModelServingWrapper) Namespace(ns string) *ModelServingWrapper {
 	return w
 }
 
-// UID sets the UID. An object that was not created yet has the UID "".
+// UID sets the UID. Pass "" for an object that has not been created yet.
 func (w *ModelServingWrapper) UID(uid string) *ModelServingWrapper {
 	w.ObjectMeta.UID = types.UID(uid)
 	return w
@@ -112,7 +113,7 @@ func (w *ModelServingWrapper) Replicas(n int32) *ModelServingWrapper {
 	return w
 }
 
-// SchedulerName sets the scheduler.
+// SchedulerName sets spec.schedulerName.
 func (w *ModelServingWrapper) SchedulerName(s string) *ModelServingWrapper {
 	w.Spec.SchedulerName = s
 	return w
@@ -124,7 +125,7 @@ func (w *ModelServingWrapper) RecoveryPolicy(p workloadv1alpha1.RecoveryPolicy) 
 	return w
 }
 
-// GraceSeconds sets the restart grace period.
+// GraceSeconds sets spec.template.restartGracePeriodSeconds.
 func (w *ModelServingWrapper) GraceSeconds(s int64) *ModelServingWrapper {
 	w.Spec.Template.RestartGracePeriodSeconds = ptr.To(s)
 	return w
@@ -154,7 +155,7 @@ func (w *ModelServingWrapper) MinRoleReplicas(role string, n int32) *ModelServin
 	return w
 }
 
-// Topology sets the network topology policies. Either may be nil.
+// Topology sets the network topology policies for ServingGroups and for roles. Either policy may be nil.
 func (w *ModelServingWrapper) Topology(group, role *workloadv1alpha1.NetworkTopologySpec) *ModelServingWrapper {
 	w.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{GroupPolicy: group, RolePolicy: role}
 	return w
@@ -197,7 +198,7 @@ func (w *ModelServingWrapper) Rollout(t workloadv1alpha1.RolloutStrategyType) *M
 	return w
 }
 
-// EvictionStrategy sets the evictionStrategy to a JSON value.
+// EvictionStrategy sets spec.rolloutStrategy.evictionStrategy to a raw JSON value.
 func (w *ModelServingWrapper) EvictionStrategy(value string) *ModelServingWrapper {
 	w.strategy().EvictionStrategy = &apiextensionsv1.JSON{Raw: []byte(value)}
 	return w
@@ -227,7 +228,7 @@ func (w *ModelServingWrapper) MaxSurge(v string) *ModelServingWrapper {
 	return w
 }
 
-// GatewayRef attaches the ModelServing to a listener.
+// GatewayRef attaches the ModelServing to a Gateway's listener under the given host.
 func (w *ModelServingWrapper) GatewayRef(gateway, sectionName, host string) *ModelServingWrapper {
 	w.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{Name: gateway, SectionName: sectionName, Host: host}
 	return w
@@ -249,7 +250,7 @@ func Sample() *ModelServingWrapper {
 		Role(MakeRole("decode").Replicas(4).Workers(1).Port(8000).Obj())
 }
 
-// DefaultImage is the image of containers for which a test sets no other.
+// DefaultImage is the image of built containers unless a test sets another.
 const DefaultImage = "registry.example/llm:1"
 
 // PodTemplate returns a Pod template with one container named "server".

@@ -9,13 +9,13 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// PodWrapper wraps a Pod, and sets what a scheduler and a kubelet write.
+// PodWrapper builds a Pod with chained setters, which write the fields that the scheduler and the kubelet would write.
 type PodWrapper struct {
 	corev1.Pod
 }
 
-// WrapPod returns a copy of the Pod as the API server stores it when it is created at t: with the
-// UID "<name>-uid" and in phase Pending.
+// WrapPod wraps a copy of pod as the API server would store it if it were created at t: with the UID "<name>-uid" and
+// in phase Pending.
 func WrapPod(pod *corev1.Pod, t time.Time) *PodWrapper {
 	w := &PodWrapper{*pod.DeepCopy()}
 	w.UID = types.UID(w.Name + "-uid")
@@ -24,7 +24,7 @@ func WrapPod(pod *corev1.Pod, t time.Time) *PodWrapper {
 	return w
 }
 
-// Obj returns the Pod.
+// Obj returns the wrapped Pod, without copying it.
 func (w *PodWrapper) Obj() *corev1.Pod { return &w.Pod }
 
 // SetUID sets the UID.
@@ -33,7 +33,7 @@ func (w *PodWrapper) SetUID(uid string) *PodWrapper {
 	return w
 }
 
-// DeletionCost sets the Pod's deletion cost.
+// DeletionCost sets the Pod's deletion cost annotation.
 func (w *PodWrapper) DeletionCost(cost string) *PodWrapper {
 	metav1.SetMetaDataAnnotation(&w.ObjectMeta, corev1.PodDeletionCost, cost)
 	return w
@@ -108,7 +108,7 @@ func (w *PodWrapper) Restarted(t time.Time) *PodWrapper {
 	return w
 }
 
-// Waiting sets the state of a Pod whose first container waits for a reason, for example ImagePullBackOff.
+// Waiting puts the Pod's first container into the waiting state, with a reason such as ImagePullBackOff.
 func (w *PodWrapper) Waiting(reason, message string) *PodWrapper {
 	if len(w.Status.ContainerStatuses) == 0 {
 		w.containers(false, corev1.ContainerState{})

@@ -9,12 +9,13 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// RoleWrapper wraps a role.
+// RoleWrapper builds a ModelServing role with chained setters. Create one with MakeRole, and call Obj to get the
+// result.
 type RoleWrapper struct {
 	workloadv1alpha1.Role
 }
 
-// MakeRole returns a role with one replica: an entry Pod without workers.
+// MakeRole starts building a role with one replica, which consists of an entry Pod without workers.
 func MakeRole(name string) *RoleWrapper {
 	return &RoleWrapper{workloadv1alpha1.Role{
 		Name:          name,
@@ -91,13 +92,13 @@ func (w *RoleWrapper) Limit(name corev1.ResourceName, quantity string) *RoleWrap
 	return w
 }
 
-// Entry changes the entry template.
+// Entry applies change to the role's entry Pod template.
 func (w *RoleWrapper) Entry(change func(*workloadv1alpha1.PodTemplateSpec)) *RoleWrapper {
 	change(&w.EntryTemplate)
 	return w
 }
 
-// Worker changes the worker template, which must exist.
+// Worker applies change to the role's worker Pod template, which must exist.
 func (w *RoleWrapper) Worker(change func(*workloadv1alpha1.PodTemplateSpec)) *RoleWrapper {
 	change(w.WorkerTemplate)
 	return w

@@ -8,14 +8,15 @@ import (
 	"time"
 )
 
-// CPUTime returns how much this process has used. Unlike the elapsed time, it hardly depends on other work.
+// CPUTime returns the user and system CPU time that this process has used. Unlike the elapsed time, it hardly depends
+// on other work on the machine.
 func CPUTime() time.Duration {
 	var usage syscall.Rusage
-	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // It cannot fail for this process.
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // Getrusage cannot fail for the calling process.
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
-// ReportCPU reports the CPU time of an iteration, given CPUTime before the first.
+// ReportCPU reports a benchmark's CPU time per iteration. before is the result of CPUTime before the first iteration.
 func ReportCPU(b *testing.B, before time.Duration) {
 	b.ReportMetric((CPUTime()-before).Seconds()*1000/float64(b.N), "cpu-ms/op")
 }

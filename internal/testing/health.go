@@ -13,14 +13,15 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Health is the state that other tools derive from the status of an object.
+// Health is an object's health as GitOps tools derive it from the status.
 type Health struct {
 	KStatus status.Status
-	// ArgoCD is the result of the health check in config/monitoring.
+	// ArgoCD is the result of the Argo CD health check in config/monitoring.
 	ArgoCD string
 }
 
-// HealthOf returns the health of an object. The resource has the form GROUP_KIND.
+// HealthOf returns an object's health according to kstatus and Argo CD. resource selects the Argo CD health check, and
+// has the form GROUP_KIND.
 func HealthOf(t *testing.T, resource string, o runtime.Object) Health {
 	t.Helper()
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
@@ -68,7 +69,7 @@ func argoCDHealth(t *testing.T, resource string, content map[string]any) string 
 	return lua.LVAsString(health.RawGetString("status"))
 }
 
-// luaValue converts the content of an unstructured object.
+// luaValue converts a value from an unstructured object to a Lua value.
 func luaValue(state *lua.LState, value any) lua.LValue {
 	switch v := value.(type) {
 	case map[string]any:

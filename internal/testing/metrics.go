@@ -14,7 +14,7 @@ import (
 	dto "github.com/prometheus/client_model/go"
 )
 
-// LintMetrics reports those of Gangway's metrics that do not follow the conventions of Prometheus.
+// LintMetrics fails the test for each of Gangway's own metrics that does not follow the Prometheus conventions.
 func LintMetrics(t *testing.T, metrics map[string]Metric) {
 	t.Helper()
 	var families []*dto.MetricFamily
@@ -32,12 +32,13 @@ func LintMetrics(t *testing.T, metrics map[string]Metric) {
 	}
 }
 
-// IsOwnMetric reports whether a metric is one of Gangway, and not of a library.
+// IsOwnMetric reports whether a metric is defined by Gangway, and not by a library.
 func IsOwnMetric(name string) bool {
 	return strings.HasPrefix(name, "gangway_") || strings.HasPrefix(name, "gen_ai_")
 }
 
-// ReplaceMetricsTable replaces the table below a heading of a page. meanings has an entry for each row.
+// ReplaceMetricsTable returns the Markdown page with a regenerated metrics table below heading. The table has one row
+// for each entry of meanings, which maps metric names to descriptions.
 func ReplaceMetricsTable(t *testing.T, page, heading string, metrics map[string]Metric, meanings map[string]string) string {
 	t.Helper()
 	before, rest, found := strings.Cut(page, "\n"+heading+"\n")
@@ -63,7 +64,7 @@ func ReplaceMetricsTable(t *testing.T, page, heading string, metrics map[string]
 	return strings.TrimRight(page, "\n") + "\n"
 }
 
-// Metric is a metric that is registered.
+// Metric describes a registered Prometheus metric: its variable labels, and its family with the type and help text.
 type Metric struct {
 	Labels []string
 	Family *dto.MetricFamily
@@ -71,7 +72,7 @@ type Metric struct {
 
 var descriptor = regexp.MustCompile(`^Desc{fqName: "([^"]+)".*variableLabels: {([^}]*)}}$`)
 
-// RegisteredMetrics returns the metrics of a registry by name, without those of the process and the Go runtime.
+// RegisteredMetrics returns a registry's metrics by name, excluding the process and Go runtime metrics.
 func RegisteredMetrics(t *testing.T, registerer prometheus.Registerer) map[string]Metric {
 	t.Helper()
 	registry := registerer.(*prometheus.Registry)
@@ -100,15 +101,15 @@ func RegisteredMetrics(t *testing.T, registerer prometheus.Registerer) map[strin
 	return metrics
 }
 
-// described is a collector with a registered descriptor. The registry rejects it and returns the registered
-// collector.
+// described is a collector that reuses an already registered descriptor. The registry rejects it with an error that
+// contains the original collector, which is how RegisteredMetrics obtains that collector.
 type described struct{ *prometheus.Desc }
 
 func (d described) Describe(c chan<- *prometheus.Desc) { c <- d.Desc }
 func (d described) Collect(chan<- prometheus.Metric)   {}
 
-// gather returns the metric family of a collector. A metric with labels has no family without a series, so
-// gather creates one.
+// gather returns a collector's metric family. A metric with labels has no family until it has a series, so gather
+// creates a temporary series.
 func gather(t *testing.T, collector prometheus.Collector, labels string) *dto.MetricFamily {
 	t.Helper()
 	var vector *prometheus.MetricVec

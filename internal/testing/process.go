@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/port"
 )
 
-// FreeAddress returns an address of this machine that no other process uses now.
+// FreeAddress returns a loopback address with a TCP port that is currently free.
 func FreeAddress(t testing.TB) string {
 	t.Helper()
 	number, err := port.Reserve()
@@ -20,7 +20,7 @@ func FreeAddress(t testing.TB) string {
 	return fmt.Sprint("127.0.0.1:", number)
 }
 
-// Get returns the body of a response with status 200, and an error for any other status.
+// Get sends a GET request and returns the response body. It returns an error if the status is not 200.
 func Get(ctx context.Context, url string) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {

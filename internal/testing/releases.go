@@ -10,13 +10,15 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// ForEachRelease runs a subtest with the content of each file of this name that hack/record-release.sh has written.
+// ForEachRelease runs a subtest for each release for which hack/record-release.sh has recorded a file with the given
+// name. The subtest gets the file's content.
 func ForEachRelease(t *testing.T, name string, test func(t *testing.T, recorded []byte)) {
 	t.Helper()
 	ForEachRecord(t, name, func(t *testing.T, read func(string) []byte) { test(t, read(name)) })
 }
 
-// ForEachRecord runs a subtest for each release whose record has a file of this name. read returns a file of that record.
+// ForEachRecord runs a subtest for each release whose recorded files include one with the given name. The subtest can
+// call read to get any file recorded for that release.
 func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(name string) []byte)) {
 	t.Helper()
 	root, err := Root()
@@ -41,7 +43,7 @@ func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(
 	}
 }
 
-// RecordedObjects decodes a file of kubetest.RecordObjects.
+// RecordedObjects decodes the objects in a file that kubetest.RecordObjects has written.
 func RecordedObjects(t testing.TB, recorded []byte) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// SaysNothingTwice returns an error if a text has a run of words twice that is as long as a short sentence.
+// SaysNothingTwice returns an error if text repeats a sequence of eight words, which is about the length of a short
+// sentence.
 func SaysNothingTwice(text string) error {
 	const wordsOfSentence = 8
 	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return strings.ContainsRune(" \t\n:;,.", r) })

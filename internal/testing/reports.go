@@ -9,7 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// ReportedRoute returns as much of the HTTPRoute of a model as it takes to carry a report of Gangway's own Gateway.
+// ReportedRoute returns a minimal HTTPRoute for ms that carries report, as the control plane of Gangway's own Gateway
+// would write it.
 func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *podreport.Report) *gatewayv1.HTTPRoute {
 	route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{
 		Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name), OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},

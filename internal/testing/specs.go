@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
-// ParseSpec returns a ModelServing with these settings, for example
-// "type=group replicas=3 maxUnavailable=1 roles=prefill:2:1,decode:1:0". A role consists of its name, replicas and workers.
+// ParseSpec returns a ModelServing with the given settings, for example "type=group replicas=3 maxUnavailable=1
+// roles=prefill:2:1,decode:1:0". Each role is written as NAME:REPLICAS:WORKERS.
 func ParseSpec(name, settings string) *workloadv1alpha1.ModelServing {
 	ms := MakeModelServing(name).Obj()
 	for _, setting := range strings.Fields(settings) {
@@ -25,8 +25,8 @@ func ParseSpec(name, settings string) *workloadv1alpha1.ModelServing {
 	return ms
 }
 
-// ChangeSpec changes one field of a spec, for example with "image", "decode", "2" or "partition", "50%". The simulation
-// of the planner documents the notation.
+// ChangeSpec changes one setting in a ModelServing's spec. f is the setting's name followed by its arguments, such as
+// "image", "decode", "2" or "partition", "50%". The planner simulation documents the notation, under the "set" step.
 func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 	value := func(i int) *intstr.IntOrString { return ptr.To(intstr.Parse(f[i])) }
 	rolling := func() *workloadv1alpha1.RollingUpdateConfiguration {
@@ -153,7 +153,7 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		}
 	case "norole":
 		if pair := prefilldecode.Of(ms); f[1] == pair.PrefillRole || f[1] == pair.DecodeRole {
-			return // Admission refuses that.
+			return // Admission rejects the removal of a prefill or decode role.
 		}
 		var kept []workloadv1alpha1.Role
 		for _, r := range roles {
@@ -169,8 +169,8 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 	}
 }
 
-// changeEngines lets the entry Pods of all roles run vLLM, and sets its model, its name or its port. The name is also that
-// of the gatewayRef.
+// changeEngines makes the entry Pods of all roles run vLLM, and sets vLLM's "model", "name" or "port" to value. A name
+// also replaces the models in the gatewayRef.
 func changeEngines(ms *workloadv1alpha1.ModelServing, what, value string) {
 	for i := range ms.Spec.Template.Roles {
 		c := &ms.Spec.Template.Roles[i].EntryTemplate.Spec.Containers[0]

@@ -8,23 +8,23 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// SpecGenerator draws specs and changes that pass admission, in the notation of ParseSpec and ChangeSpec. They cover all
-// fields that determine which Pods exist.
+// SpecGenerator generates random specs and spec changes that pass admission, in the notation of ParseSpec and
+// ChangeSpec. They cover all fields that determine which Pods exist.
 type SpecGenerator struct {
 	*rand.Rand
 	byRole bool
 	tag    int
 }
 
-// NewSpecGenerator returns a generator that always draws the same for a seed.
+// NewSpecGenerator returns a generator whose output is determined by seed.
 func NewSpecGenerator(seed uint64) SpecGenerator {
 	return SpecGenerator{Rand: rand.New(rand.NewPCG(seed, 1))}
 }
 
-// Pick draws one of several strings.
+// Pick returns one of the given strings at random.
 func (g *SpecGenerator) Pick(from ...string) string { return from[g.IntN(len(from))] }
 
-// Spec draws a spec.
+// Spec returns random settings for ParseSpec.
 func (g *SpecGenerator) Spec() string {
 	spec := ""
 	g.byRole = g.IntN(4) == 0
@@ -38,7 +38,7 @@ func (g *SpecGenerator) Spec() string {
 	return spec + " roles=" + g.Pick("a:1:0", "a:1:0", "a:2:0", "a:1:1", "a:1:1,b:1:0", "a:2:0,b:1:1", "a:0:0,b:2:1")
 }
 
-// limits draws the limits of a rollout.
+// limits returns random maxUnavailable, maxSurge and partition settings.
 func (g *SpecGenerator) limits() string {
 	out := " maxUnavailable=" + g.Pick("1", "1", "2", "50%", "0")
 	surge := g.Pick("0", "0", "1", "50%")
@@ -48,7 +48,8 @@ func (g *SpecGenerator) limits() string {
 	return out + " maxSurge=" + surge + " partition=" + g.Pick("0", "0", "0", "1", "2", "50%")
 }
 
-// Change draws a change of ms, which has a spec of this generator.
+// Change returns a random change to ms, whose spec must come from this generator. Its words are the arguments for
+// ChangeSpec.
 func (g *SpecGenerator) Change(ms *workloadv1alpha1.ModelServing) string {
 	roles := ms.Spec.Template.Roles
 	role := roles[g.IntN(len(roles))].Name
@@ -88,7 +89,8 @@ func (g *SpecGenerator) Change(ms *workloadv1alpha1.ModelServing) string {
 	}
 }
 
-// limit draws a change of one limit. maxUnavailable and maxSurge are never both 0.
+// limit returns a random change to the partition, maxUnavailable or maxSurge. It never makes maxUnavailable and
+// maxSurge both 0.
 func (g *SpecGenerator) limit(c *workloadv1alpha1.RollingUpdateConfiguration) string {
 	switch g.IntN(3) {
 	case 0:

@@ -9,11 +9,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// WaitLimit is how long Eventually waits. It ends a test that hangs, so it has a reserve for a busy machine.
-// Only TestMain may change it.
+// WaitLimit is how long Eventually waits. Its only purpose is to end a test that hangs, so it has a margin for a busy
+// machine. Only TestMain may change it.
 var WaitLimit = 2 * time.Minute
 
-// Checks are frequent at first, because most waits are short.
+// The polling interval grows from firstInterval to lastInterval, because most waits are short.
 const (
 	firstInterval = 10 * time.Millisecond
 	lastInterval  = 250 * time.Millisecond
@@ -25,16 +25,17 @@ func Eventually(t testing.TB, what string, check func(context.Context) error) {
 	EventuallyWithin(t, WaitLimit, what, check)
 }
 
-// EventuallyWithin is Eventually with another limit.
+// EventuallyWithin waits until check returns nil. After limit, the test fails with the last error.
 func EventuallyWithin(t testing.TB, limit time.Duration, what string, check func(context.Context) error) {
 	t.Helper()
-	// Not t.Context, which has ended when a cleanup function waits.
+	// Do not use t.Context, which is already canceled when a cleanup function waits.
 	if err := Await(context.Background(), limit, check); err != nil {
 		t.Fatalf("%s: %v", what, err)
 	}
 }
 
-// Await is EventuallyWithin for code that has no test to fail, such as TestMain.
+// Await waits until check returns nil, and returns the last error if limit passes or ctx ends first. Use it in code
+// that has no test to fail, such as TestMain.
 func Await(ctx context.Context, limit time.Duration, check func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -44,7 +45,8 @@ func Await(ctx context.Context, limit time.Duration, check func(context.Context)
 		if err == nil {
 			return nil
 		}
-		// A check that the limit has interrupted does not say what is missing.
+		// Keep the earlier error if the timeout interrupted this check, because an interrupted check does not say what
+		// is missing.
 		if ctx.Err() == nil || last == nil {
 			last = err
 		}
@@ -73,7 +75,7 @@ func Consistently(t testing.TB, period time.Duration, what string, check func(co
 	}
 }
 
-// Equal returns the difference between two values as an error, or nil.
+// Equal returns nil if want and got are equal, and otherwise an error that shows the difference.
 func Equal[T any](want, got T) error {
 	if diff := cmp.Diff(want, got); diff != "" {
 		return fmt.Errorf("(-want +got):\n%s", diff)

@@ -1,4 +1,4 @@
-// Package docpages gives tests the pages of the manual.
+// Package docpages reads the manual's pages, for tests that compare the documentation with the code.
 package docpages
 
 import (
@@ -11,17 +11,17 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// Page is a page of the manual.
+// Page is one Markdown page of the manual.
 type Page struct {
-	// Path is relative to the folder docs, such as guide/keys.md.
+	// Path is relative to the docs directory, such as guide/keys.md.
 	Path string
 	Text string
 }
 
-// IsReference reports whether the page is neither in the guide nor a recipe.
+// IsReference reports whether the page is a reference page, as opposed to a part of the guide or a recipe.
 func (p Page) IsReference() bool { return path.Dir(p.Path) == "." }
 
-// Pages returns the guide, the recipes and the reference, without the folders of generated pages.
+// Pages returns the guide, the recipes and the reference pages. It skips the directories of generated pages.
 func Pages(t testing.TB) (pages []Page) {
 	t.Helper()
 	root, err := gangwaytesting.Root()

@@ -15,20 +15,20 @@ import (
 //go:embed testdata
 var files embed.FS
 
-// Engine is the name of a folder of recordings.
+// Engine identifies an inference engine by the name of its directory of recordings.
 type Engine string
 
-// The engines that the tests run.
+// The engines that the end-to-end tests run and record.
 const (
 	VLLM     Engine = "vllm"
 	SGLang   Engine = "sglang"
 	LlamaCpp Engine = "llama.cpp"
 )
 
-// OldVLLM no longer runs in the tests. Its recordings stay, because users run old images.
+// OldVLLM is an old vLLM version that the tests do not run. Its recordings are kept because users run old images.
 const OldVLLM Engine = "vllm-0.10.2"
 
-// Read decodes a recording.
+// Read decodes the engine's recording with the given name into the value that into points to.
 func (e Engine) Read(name string, into any) error {
 	text, err := files.ReadFile(e.inPackage(name))
 	if err == nil {
@@ -40,22 +40,22 @@ func (e Engine) Read(name string, into any) error {
 	return nil
 }
 
-// File returns the path of a recording in the repository.
+// File returns the path of a recording, relative to the repository root.
 func (e Engine) File(name string) string {
 	return path.Join("internal/testing/enginerecordings", e.inPackage(name))
 }
 
 func (e Engine) inPackage(name string) string { return path.Join("testdata", string(e), name+".yaml") }
 
-// Format returns the text of a recording.
+// Format encodes value as the content of a recording file.
 func Format(value any) ([]byte, error) {
 	text, err := yaml.Marshal(value)
 	return append([]byte("# Written by the tests in e2e/engines.\n"), text...), err
 }
 
-// Response is a response of an engine.
+// Response is an engine's recorded HTTP response. As an http.Handler, it replays that response.
 type Response struct {
-	// Status is 0 if no headers came.
+	// Status is the HTTP status code, or 0 if no headers arrived.
 	Status      int    `json:"status,omitempty"`
 	ContentType string `json:"contentType,omitempty"`
 	Body        string `json:"body,omitempty"`
@@ -63,25 +63,26 @@ type Response struct {
 	End End `json:"end,omitempty"`
 }
 
-// End says how an incomplete response ends.
+// End describes how an incomplete response ends.
 type End string
 
 const (
-	// Closed says that the engine closed the connection.
+	// Closed means that the engine closed the connection.
 	Closed End = "closed"
-	// Refused says that it accepted no connection. ServeHTTP can only close one.
+	// Refused means that the engine refused the connection. ServeHTTP cannot do that, so it closes the connection
+	// instead.
 	Refused End = "refused"
-	// Hangs says that nothing more came.
+	// Hangs means that the engine kept the connection open but sent nothing more.
 	Hangs End = "hangs"
 )
 
-// ServeHTTP answers as the engine did.
+// ServeHTTP replays the recorded response, including the way in which it ended.
 func (a Response) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	_, _ = io.Copy(io.Discard, r.Body) // Only then does the server notice a client that leaves.
+	_, _ = io.Copy(io.Discard, r.Body) // The server notices a disconnected client only after the body has been read.
 	if a.Status != 0 {
 		w.Header().Set("Content-Type", a.ContentType)
 		w.WriteHeader(a.Status)
-		// Errors say that the client has left.
+		// An error here only means that the client has disconnected.
 		_, _ = io.WriteString(w, a.Body)
 		_ = http.NewResponseController(w).Flush()
 	}

@@ -1,17 +1,18 @@
 package enginerecordings
 
-// Routes names the recording of all routes of an engine. It is a list of texts such as "POST /v1/completions". The method
-// WEBSOCKET stands for a WebSocket, and MOUNT for an application that has all paths below its own.
+// Routes is the name of the recording that lists all of an engine's HTTP routes, as strings such as "POST
+// /v1/completions". The method WEBSOCKET marks a WebSocket, and MOUNT marks an application that serves all paths below
+// the given path.
 const Routes = "routes"
 
-// The names of the recordings with Calls, by the task of the model. Not every engine has each.
+// The names of the recordings that contain Calls, one for each model task. Not every engine has all three.
 const (
 	Generation     = "calls-generation"
 	Embedding      = "calls-embedding"
 	Classification = "calls-classification"
 )
 
-// Call is a POST to an engine, its answer, and the work that it has caused.
+// Call is a recorded POST request to an engine, with the response and the work that the request caused.
 type Call struct {
 	Path     string   `json:"path"`
 	Request  string   `json:"request"`
@@ -19,10 +20,11 @@ type Call struct {
 	Work     Work     `json:"work"`
 }
 
-// Work is what an engine has done according to its metrics or its log. It does not depend on the usage in the answer.
+// Work is the number of sequences and tokens that an engine processed according to its metrics or its log. It is
+// independent of the usage reported in the response.
 type Work struct {
 	Sequences int64 `json:"sequences"`
-	// Input has the tokens of a prompt once for each of its sequences.
+	// Input counts a prompt's tokens once for each of its sequences.
 	Input  int64 `json:"input"`
 	Output int64 `json:"output"`
 }

@@ -13,10 +13,11 @@ import (
 	"strings"
 )
 
-// pageSize is so small that nearly every model has several pages.
+// pageSize is the number of entries on a page of a file listing. It is so small that nearly every model needs several
+// pages.
 const pageSize = 3
 
-// Each route captures the model, the revision and the path of a file.
+// routes holds the URL pattern of each call. Every pattern captures the model, the revision and the file path.
 var routes = map[Call]*regexp.Regexp{
 	Revision: regexp.MustCompile(`^/api/models/([^/]+/[^/]+)(?:/revision/(.+))?()$`),
 	Tree:     regexp.MustCompile(`^/api/models/([^/]+/[^/]+)/tree/([^/]+)/?()$`),
@@ -59,7 +60,8 @@ func (h *Hub) serve(w http.ResponseWriter, r *http.Request, asked request) {
 	}
 }
 
-// lookUp returns the commit that a request names, if its token may see it.
+// lookUp returns the commit that a request names and the commit's files, or the Hub's error if they do not exist or the
+// request's token has no access.
 func (h *Hub) lookUp(asked request) (commit string, files map[string]file, refused *refusal) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -127,7 +129,8 @@ func serveTree(w http.ResponseWriter, r *http.Request, files map[string]file) {
 	writeJSON(w, http.StatusOK, page)
 }
 
-// refusal is an error in the hub's form. Its words are in headers too, because the answer to a HEAD has no body.
+// apiError is an error response in the format of the Hugging Face Hub. The message is also sent in a header, because
+// the response to a HEAD request has no body.
 type refusal struct {
 	status        int
 	code, message string
@@ -144,6 +147,6 @@ func (r refusal) write(w http.ResponseWriter) {
 func writeJSON(w http.ResponseWriter, status int, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	// This fails only if the client has gone.
+	// This fails only if the client has disconnected.
 	_ = json.NewEncoder(w).Encode(body)
 }

@@ -9,31 +9,32 @@ import (
 	"sync"
 )
 
-// Call is a kind of request.
+// Call is a kind of request to the Hugging Face Hub.
 type Call string
 
-// The calls of a download, in their order.
+// The calls that a download makes, in order. Any matches all of them.
 const (
 	Any      Call = ""
-	Revision Call = "revision" // Asks for the commit of a branch.
+	Revision Call = "revision" // Resolves a branch to a commit.
 	Tree     Call = "tree"     // Lists a page of files.
-	Resolve  Call = "resolve"  // Gets a small file, or the address of weights.
-	Storage  Call = "storage"  // Gets weights.
+	Resolve  Call = "resolve"  // Gets a small file, or the storage URL of a weights file.
+	Storage  Call = "storage"  // Gets a weights file from the storage.
 )
 
-// Fault says which calls fail, and how.
+// Fault describes a failure to inject: which calls fail, and how.
 type Fault struct {
 	Call Call
-	// File limits the fault to one path, and Times to that many calls.
+	// File, if set, limits the fault to one path. Times, if set, limits it to that many calls.
 	File  string
 	Times int
 
-	// Status answers with an error, which may have a Message, further headers, and the seconds of Retry-After.
+	// Status, if set, makes the call return this HTTP status. Message, Header and RetryAfter (in seconds) optionally
+	// add to that response.
 	Status     int
 	Message    string
 	Header     http.Header
 	RetryAfter int
-	// Hang never answers.
+	// Hang makes the call wait without responding until the client disconnects.
 	Hang bool
 	// Cut closes the connection in the middle of a file, and Corrupt changes a byte of the file.
 	Cut, Corrupt bool
@@ -41,7 +42,7 @@ type Fault struct {
 	hits int
 }
 
-// Fail adds a fault. A call has the first fault that applies to it.
+// Fail injects a fault. If several faults apply to a call, the first one that was added takes effect.
 func (h *Hub) Fail(fault Fault) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -55,7 +56,7 @@ func (h *Hub) Recover() {
 	h.faults = nil
 }
 
-// StallDownloads stops each download of weights half way, until release is called.
+// StallDownloads makes every download of a weights file pause halfway until release is called.
 func (h *Hub) StallDownloads() (release func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -64,7 +65,7 @@ func (h *Hub) StallDownloads() (release func()) {
 	return sync.OnceFunc(func() { close(released) })
 }
 
-// StalledDownloads returns how many downloads wait for their release.
+// StalledDownloads returns how many downloads are currently paused by StallDownloads.
 func (h *Hub) StalledDownloads() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -88,7 +89,7 @@ func (h *Hub) waitForRelease(ctx context.Context) {
 	h.held--
 }
 
-// record counts a call and returns its fault, which is zero if it has none.
+// record counts a call and returns the fault to inject, or the zero Fault if none applies.
 func (h *Hub) record(call Call, path string) Fault {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -13,17 +13,19 @@ import (
 	"time"
 )
 
-// Signature is in the URL of each file in the storage. It gives access to the file, so no log should have it.
+// Signature is part of every storage URL. It grants access to the file, so it should not appear in any log.
 const Signature = "c2lnbmVkLWJ5LXRoZS1odWI"
 
-// weightsExtensions are those of the files that are in the storage, as a repository's .gitattributes would say.
+// weightsExtensions lists the extensions of the files that are kept in the storage, as a repository's .gitattributes
+// would.
 var weightsExtensions = []string{".safetensors", ".bin", ".pt", ".pth", ".gguf", ".onnx"}
 
 type file struct {
 	path    string
 	content []byte
 	blobID  string
-	// sha256 is set only for weights. Git has a pointer to them, and blobID is the hash of that pointer.
+	// sha256 is set only for weights files. Git stores an LFS pointer for such a file, and blobID is the hash of that
+	// pointer.
 	sha256 string
 }
 
@@ -91,7 +93,7 @@ func (h *Hub) findWeights(name, checksum string) (file, bool) {
 	return file{}, false
 }
 
-// send answers with a file or a range of it.
+// send responds with a file or the requested range of it, and applies the fault's Cut and Corrupt settings.
 func (h *Hub) send(w http.ResponseWriter, r *http.Request, f file, fault Fault) {
 	if r.Method == http.MethodGet && r.Header.Get("Range") == "" {
 		h.mu.Lock()
@@ -116,7 +118,8 @@ func (h *Hub) send(w http.ResponseWriter, r *http.Request, f file, fault Fault) 
 	http.ServeContent(w, r, "", time.Time{}, halves{bytes.NewReader(content), halfWay})
 }
 
-// halves is a reader that calls a function between the first and the second half of its content.
+// halves is a reader that calls halfWay between the first and the second half of its content, so that a download can be
+// stalled or cut there.
 type halves struct {
 	*bytes.Reader
 	halfWay func()

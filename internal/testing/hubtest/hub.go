@@ -1,7 +1,8 @@
-// Package hubtest is a Hugging Face hub for tests, with the faults that the real one has. It lacks Xet.
+// Package hubtest is a mock of the Hugging Face Hub for download tests, and can inject the failures that the real Hub
+// has. It does not implement the Xet protocol.
 //
-// Like the real hub, it answers 401 for an unknown model unless the caller has a token, lists files in pages, and
-// redirects the download of weights to a storage at another origin.
+// Like the real Hub, it responds with 401 for an unknown model unless the caller has a token, lists files in pages, and
+// redirects downloads of weights to a storage server at another origin.
 package hubtest
 
 import (
@@ -15,10 +16,10 @@ import (
 	"testing"
 )
 
-// Files has the content of a commit by path.
+// Files maps the file paths in a commit to their content.
 type Files map[string][]byte
 
-// Hub serves models to the clients of Hugging Face.
+// Hub is a mock of the Hugging Face Hub. Add models with Push, and inject failures with Fail.
 type Hub struct {
 	// URL is the value for HF_ENDPOINT. Start sets it.
 	URL string
@@ -39,18 +40,18 @@ type Hub struct {
 type model struct {
 	commits map[string]map[string]file
 	main    string
-	// token may read a model that is gated or private.
+	// token is the token that may read the model, if the model is gated or private.
 	token     string
 	isPrivate bool
 }
 
-// New returns a hub for a server of the caller. Like a mirror, it serves the weights without a redirect.
+// New returns a Hub for the caller to serve as an http.Handler. Like a mirror, it serves weights without a redirect.
 func New() *Hub {
 	return &Hub{models: map[string]*model{}, tokens: map[string]bool{}, calls: map[Call]int{}, downloads: map[string]int{}}
 }
 
-// Start runs a hub and its storage on loopback, until the test ends. They have different hosts, as the real ones do:
-// huggingface_hub 1.33 takes another port of the same host for the hub itself.
+// Start runs a Hub and its storage server on loopback addresses until the test ends. Like the real servers, they have
+// different hosts, because huggingface_hub 1.33 mistakes another port on the same host for the Hub itself.
 func Start(t testing.TB) *Hub {
 	t.Helper()
 	h := New()
@@ -72,14 +73,15 @@ func (h *Hub) listen(t testing.TB, ip string, handler http.Handler) string {
 	return "http://" + listener.Addr().String()
 }
 
-// Close cuts all connections, and refuses new ones.
+// Close closes all connections and stops accepting new ones.
 func (h *Hub) Close() {
 	for _, server := range h.servers {
 		_ = server.Close()
 	}
 }
 
-// Push adds a commit with exactly these files to a model such as "org/name", moves main to it, and returns it.
+// Push adds a commit with exactly these files to a model such as "org/name", moves the main branch to it, and returns
+// the commit's hash.
 func (h *Hub) Push(name string, files Files) string {
 	stored := map[string]file{}
 	for path, content := range files {
@@ -93,10 +95,10 @@ func (h *Hub) Push(name string, files Files) string {
 	return m.main
 }
 
-// Gate lets only the token download the files of a model. Everyone can still list them.
+// Gate makes a model gated: downloading its files requires token, but anyone can still list them.
 func (h *Hub) Gate(name, token string) { h.restrict(name, token, false) }
 
-// MakePrivate hides a model from all but the token.
+// MakePrivate hides a model from all callers that do not have token.
 func (h *Hub) MakePrivate(name, token string) { h.restrict(name, token, true) }
 
 func (h *Hub) restrict(name, token string, isPrivate bool) {
@@ -121,7 +123,7 @@ func (h *Hub) Calls(call Call) int {
 	return h.calls[call]
 }
 
-// Downloads returns how often the hub has begun to send a file with this path from its first byte.
+// Downloads returns how often the Hub has begun to send the file with this path from its first byte.
 func (h *Hub) Downloads(path string) int {
 	h.mu.Lock()
 	defer h.mu.Unlock()

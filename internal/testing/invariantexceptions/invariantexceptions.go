@@ -1,5 +1,6 @@
-// Package invariantexceptions counts how often the exceptions to a simulation's invariants apply. An exception that applies to most
-// checks has turned its invariant off, and one that never applies can be deleted. The soak prints the counts.
+// Package invariantexceptions counts how often the exceptions to a simulation's invariants apply. An exception that
+// applies to most checks has effectively disabled its invariant, and an exception that never applies can be deleted.
+// The soak test prints the counts.
 package invariantexceptions
 
 import (
@@ -32,7 +33,7 @@ func New(reason string) *Exception {
 	return e
 }
 
-// Applies counts one check and returns condition.
+// Applies counts one check, counts the exception as applied if condition is true, and returns condition.
 func (e *Exception) Applies(condition bool) bool {
 	e.checks.Add(1)
 	if condition {

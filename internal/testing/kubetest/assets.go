@@ -9,8 +9,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// assetsEnv is the environment variable that names the directory of etcd and kube-apiserver.
-// controller-runtime's envtest reads the same one.
+// assetsEnv is the environment variable that names the directory of etcd and kube-apiserver. controller-runtime's
+// envtest reads the same variable.
 const assetsEnv = "KUBEBUILDER_ASSETS"
 
 // Assets returns the directory of etcd and kube-apiserver: $KUBEBUILDER_ASSETS, or bin/assets by
@@ -33,8 +33,8 @@ func Assets() (string, error) {
 	return dir, nil
 }
 
-// crdFiles returns the files of the CRDs that a test's API server serves: Gangway's, and those of
-// the projects that the options do not leave out.
+// crdFiles returns the CRD files to install in a test's API server: Gangway's own, and the files of Volcano and the
+// Gateway API unless opts.Without lists them.
 func crdFiles(opts APIServerOptions) ([]string, error) {
 	root, err := gangwaytesting.Root()
 	if err != nil {

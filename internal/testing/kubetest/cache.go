@@ -14,13 +14,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Cache is a client.Reader of typed objects, for code that only reads. Code that writes is tested with an APIServer.
+// Cache is an in-memory client.Reader of typed objects, for testing code that only reads. Test code that writes with an
+// APIServer.
 type Cache struct {
 	objects []client.Object
 	version int
 }
 
-// Put adds or replaces objects. It keeps copies with a new resourceVersion.
+// Put adds or replaces objects. It stores copies, each with a new resourceVersion.
 func (c *Cache) Put(objects ...client.Object) *Cache {
 	for _, o := range objects {
 		o = o.DeepCopyObject().(client.Object)

@@ -15,14 +15,15 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// stalledAfter is how long DeleteCRD waits for the API server to repeat a failed attempt.
+// stalledAfter is how long DeleteCRD waits for the API server to retry a failed deletion.
 const stalledAfter = 5 * time.Second
 
 // DeleteCRD deletes a CRD with its objects, and waits until it is gone.
 //
-// The API server can forget such a deletion until its next resync, five minutes later. If its first attempt fails, as it does
-// while the cache of the kind is still being filled, the second can read the CRD as it was before the first. It then drops the
-// conflict and waits for the next change, among which it does not count its own. So DeleteCRD changes a CRD that stalls.
+// The API server can forget such a deletion until its next resync, five minutes later. If its first attempt fails, as
+// it does while the kind's cache is still being filled, the second attempt can read the CRD as it was before the first.
+// The API server then drops the resulting conflict and waits for the next change to the CRD, ignoring its own changes.
+// DeleteCRD therefore annotates a CRD whose deletion has stalled.
 func (s *APIServer) DeleteCRD(t testing.TB, name string) {
 	t.Helper()
 	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}

@@ -1,5 +1,5 @@
-// Package kubetest runs an API server for tests, and has the other helpers that need a client of Kubernetes. They are apart
-// from package gangwaytesting because a test with client-go takes several times as long to link.
+// Package kubetest runs a real API server for tests, and provides the other test helpers that need a Kubernetes client.
+// It is separate from package gangwaytesting because a test that imports client-go takes several times as long to link.
 package kubetest
 
 import (
@@ -42,7 +42,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/port"
 )
 
-// Optional is a project whose CRDs are not installed in all clusters.
+// Optional identifies a third-party project whose CRDs are not installed in every cluster.
 type Optional string
 
 const (
@@ -50,7 +50,7 @@ const (
 	Volcano Optional = "volcano"
 	// GatewayAPI provides Gateway and HTTPRoute.
 	GatewayAPI Optional = "gateway-api"
-	// Kueue provides Workload and LocalQueue. It is present only after InstallCRDs.
+	// Kueue provides Workload and LocalQueue. Its CRDs are installed only by InstallCRDs.
 	Kueue Optional = "kueue"
 )
 
@@ -65,16 +65,17 @@ type APIServerOptions struct {
 	Without []Optional
 	// ExperimentalGatewayAPI installs the CRDs of the Gateway API's experimental channel instead of the standard one.
 	ExperimentalGatewayAPI bool
-	// CRDFiles are CRD files in addition to those of Gangway, Volcano and the Gateway API.
+	// CRDFiles lists CRD files to install in addition to the CRDs of Gangway, Volcano and the Gateway API.
 	CRDFiles []string
-	// ValidateCRDs creates all CRDs through the API server. Otherwise only CRDFiles are, which halves the cost of the start.
+	// ValidateCRDs creates all CRDs through the API server, which validates them. Otherwise, all CRDs except CRDFiles
+	// are written directly to etcd, which halves the cost of startup.
 	ValidateCRDs bool
-	// Webhooks are installed with a local address and certificates, which
-	// APIServer.Environment.WebhookInstallOptions contains after the start.
+	// Webhooks lists the webhooks to install. They get a local address and certificates, which are in
+	// APIServer.Environment.WebhookInstallOptions after startup.
 	Webhooks envtest.WebhookInstallOptions
-	// Issuer is the URL in the tokens of ServiceAccounts. The default is the address of the API server.
+	// Issuer is the issuer URL in ServiceAccount tokens. The default is the API server's address.
 	Issuer string
-	// FeatureGates are those of the API server, as in "ImageVolume=true".
+	// FeatureGates sets the API server's feature gates, such as "ImageVolume=true".
 	FeatureGates string
 }
 
@@ -84,7 +85,7 @@ type APIServer struct {
 	Config *rest.Config
 	// Client reads and writes without a cache.
 	Client client.WithWatch
-	// Environment controls the processes.
+	// Environment controls the etcd and kube-apiserver processes.
 	Environment *envtest.Environment
 }
 
@@ -143,7 +144,7 @@ func StartAPIServer(opts APIServerOptions) (*APIServer, error) {
 	}
 	config, err := env.Start()
 	if err != nil {
-		// Both processes still run if a CRD or a webhook could not be installed.
+		// Stop etcd and kube-apiserver, which are still running if a CRD or a webhook could not be installed.
 		return nil, fmt.Errorf("start the API server: %w", errors.Join(err, env.Stop()))
 	}
 	config.DisableCompression = true
@@ -159,7 +160,8 @@ func StartAPIServer(opts APIServerOptions) (*APIServer, error) {
 	return server, nil
 }
 
-// configure replaces envtest's ports, which another test can take before they are used, and turns off what only costs time.
+// configure replaces envtest's ports with reserved ports, because another test can take envtest's before they are used.
+// It also disables features that only cost time, such as fsync and request throttling.
 func configure(env *envtest.Environment) (err error) {
 	var ports [4]int
 	for i := range ports {
@@ -173,7 +175,8 @@ func configure(env *envtest.Environment) (err error) {
 	env.ControlPlane.Etcd = etcd
 	api := env.ControlPlane.GetAPIServer()
 	api.Address, api.Port = host, strconv.Itoa(ports[2])
-	// Otherwise it looks for an address of this machine, and does not start without a network. Nothing connects to this one.
+	// Without this flag, the API server looks for an address of this machine, and does not start without a network.
+	// Nothing connects to this address.
 	api.Configure().Set("advertise-address", "192.0.2.1")
 	api.Configure().Set("enable-priority-and-fairness", "false").Set("max-requests-inflight", "0").Set("max-mutating-requests-inflight", "0")
 	hooks := &env.WebhookInstallOptions
@@ -192,7 +195,8 @@ func (s *APIServer) Stop() error {
 // RunWithAPIServer implements TestMain: it starts one API server for the package, runs the tests,
 // stops the API server and exits. If the API server cannot start, the package fails with one line.
 func RunWithAPIServer(m *testing.M, opts APIServerOptions, server **APIServer) {
-	// Without a logger, controller-runtime prints a stack trace after 30 seconds. One that the package has set already stays.
+	// Without a logger, controller-runtime prints a stack trace after 30 seconds. This call does not replace a logger
+	// that the package has already set.
 	log.SetLogger(logr.Discard())
 	started, err := StartAPIServer(opts)
 	if err != nil {
@@ -218,7 +222,8 @@ func (s *APIServer) Namespace(t testing.TB, labels map[string]string) string {
 	return ns.Name
 }
 
-// AwaitPermission waits until the API server applies a new role, with which a user may list a resource, such as pods or deployments.apps.
+// AwaitPermission waits until user may list a resource, such as pods or deployments.apps. Call it after granting a
+// role, which takes a moment to apply.
 func (s *APIServer) AwaitPermission(t testing.TB, user, namespace, resource string) {
 	t.Helper()
 	resource, group, _ := strings.Cut(resource, ".")
@@ -247,7 +252,7 @@ func (s *APIServer) InstallCRDs(t testing.TB, project Optional) {
 	s.InstallCRDFiles(t, files...)
 }
 
-// InstallCRDFiles installs or upgrades the CRDs in files or folders, and waits until they are served.
+// InstallCRDFiles installs or upgrades the CRDs in the given files or directories, and waits until they are served.
 func (s *APIServer) InstallCRDFiles(t testing.TB, paths ...string) {
 	t.Helper()
 	_, err := envtest.InstallCRDs(s.Config, envtest.CRDInstallOptions{
@@ -258,18 +263,19 @@ func (s *APIServer) InstallCRDFiles(t testing.TB, paths ...string) {
 	}
 }
 
-// InstallInferencePools installs the CRD of InferencePools, which few clusters have.
+// InstallInferencePools installs the InferencePool CRD, which few clusters have.
 func (s *APIServer) InstallInferencePools(t testing.TB) {
 	t.Helper()
 	s.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api-inference-extension", "config/crd/bases/inference.networking.k8s.io_inferencepools.yaml")
 }
 
-// InstallModuleCRDs installs or upgrades the CRDs in a file or folder of a Go module: MODULE@VERSION, or a MODULE of go.mod.
+// InstallModuleCRDs installs or upgrades the CRDs in a file or directory of a Go module. module is either
+// MODULE@VERSION, or a module that go.mod requires.
 func (s *APIServer) InstallModuleCRDs(t testing.TB, module, file string) {
 	t.Helper()
 	download := exec.CommandContext(t.Context(), "go", "mod", "download", "-json", module)
 	if strings.Contains(module, "@") {
-		download.Dir = t.TempDir() // go.sum must not change.
+		download.Dir = t.TempDir() // Run outside the repository, so that go.sum does not change.
 	}
 	out, err := download.Output()
 	var found struct{ Dir string }

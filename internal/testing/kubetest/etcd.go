@@ -19,8 +19,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// Store writes an object to etcd as it is, with its UID and its status. The API server validates nothing, so the
-// object can be one that an earlier version of the API server or of Gangway has stored.
+// Store writes an object directly to etcd, including its UID and status. This bypasses validation, so a test can create
+// an object as an earlier version of the API server or of Gangway stored it.
 func (s *APIServer) Store(t testing.TB, obj client.Object) {
 	t.Helper()
 	gvk, err := s.Client.GroupVersionKindFor(obj)
@@ -38,7 +38,7 @@ func (s *APIServer) Store(t testing.TB, obj client.Object) {
 	case resource == "nodes":
 		resource = "minions"
 	case !clientgoscheme.Scheme.IsVersionRegistered(gvk.GroupVersion()):
-		resource = gvk.Group + "/" + resource // a custom resource
+		resource = gvk.Group + "/" + resource // The key of a custom resource includes its group.
 	}
 	stored := obj.DeepCopyObject().(client.Object)
 	stored.GetObjectKind().SetGroupVersionKind(gvk)
@@ -48,8 +48,8 @@ func (s *APIServer) Store(t testing.TB, obj client.Object) {
 	}
 }
 
-// storeCRDs writes CRDs to etcd as established ones, and waits until they are served. The API server would take seconds to
-// validate their schemas, and to compare them for each update of their status.
+// storeCRDs writes CRDs directly to etcd as already established, and waits until they are served. The API server would
+// take seconds to validate their schemas, and to compare the schemas for each status update.
 func (s *APIServer) storeCRDs(files []string) error {
 	options := envtest.CRDInstallOptions{Paths: files, ErrorIfPathMissing: true, MaxTime: gangwaytesting.WaitLimit, PollInterval: 50 * time.Millisecond}
 	if err := envtest.ReadCRDFiles(&options); err != nil {
@@ -67,7 +67,7 @@ func (s *APIServer) storeCRDs(files []string) error {
 	return nil
 }
 
-// establish adds what the API server and its controllers add to a new CRD.
+// establish sets the metadata, defaults and status that the API server and its controllers give a new CRD.
 func establish(crd *apiextensionsv1.CustomResourceDefinition) {
 	crd.UID, crd.Generation, crd.CreationTimestamp = uuid.NewUUID(), 1, metav1.Now()
 	crd.Status = apiextensionsv1.CustomResourceDefinitionStatus{}
@@ -78,7 +78,7 @@ func establish(crd *apiextensionsv1.CustomResourceDefinition) {
 			Type: kind, Status: apiextensionsv1.ConditionTrue, Reason: reason, Message: message, LastTransitionTime: crd.CreationTimestamp,
 		})
 	}
-	// With other texts, the controllers would write the status again.
+	// With different reasons or messages, the API server's controllers would rewrite the status.
 	add(apiextensionsv1.NamesAccepted, "NoConflicts", "no conflicts found")
 	add(apiextensionsv1.Established, "InitialNamesAccepted", "the initial names have been accepted")
 	if approval := crd.Annotations[apiextensionsv1.KubeAPIApprovedAnnotation]; approval != "" {
@@ -86,7 +86,7 @@ func establish(crd *apiextensionsv1.CustomResourceDefinition) {
 	}
 }
 
-// put writes an object to the folder of its resource in etcd.
+// put writes an object to etcd under the key prefix of its resource.
 func (s *APIServer) put(resource string, obj client.Object) error {
 	value, err := json.Marshal(obj)
 	if err != nil {

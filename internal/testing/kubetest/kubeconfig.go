@@ -8,8 +8,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// KubeConfig writes a kubeconfig for a user of these groups and returns its name. The group system:masters has all
-// permissions.
+// KubeConfig writes a kubeconfig file for a user in the given groups, and returns its path. The group system:masters
+// has all permissions.
 func (s *APIServer) KubeConfig(t testing.TB, user string, groups ...string) string {
 	t.Helper()
 	added, err := s.Environment.AddUser(envtest.User{Name: user, Groups: groups}, nil)

@@ -14,18 +14,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The image of a container selects its behaviour.
+// These images make a Kubelet simulate a problem with the container that uses them.
 const (
-	ImageBroken  = "registry.example/broken:1"  // the pull fails
-	ImageSlow    = "registry.example/slow:1"    // the pull does not end
-	ImageFailing = "registry.example/failing:1" // an init container that always fails
+	ImageBroken  = "registry.example/broken:1"  // The pull fails.
+	ImageSlow    = "registry.example/slow:1"    // The pull never finishes.
+	ImageFailing = "registry.example/failing:1" // An init container always fails.
 )
 
-// Kubelet simulates the scheduler and the kubelet for the Pods of a namespace. It binds them to its own
-// node, sets their status according to their images, and ends terminating Pods. It does not change a
-// Pod again afterwards.
+// Kubelet simulates the scheduler and the kubelet for the Pods of a namespace. It binds them to its own node, sets
+// their initial status according to their images, and removes terminating Pods. Any later status change must come from
+// the test, through methods such as Crash.
 type Kubelet struct {
-	// Node is the name of its node.
+	// Node is the name of the node to which the Kubelet binds Pods.
 	Node string
 
 	t      testing.TB
@@ -38,7 +38,8 @@ type Kubelet struct {
 	full bool
 }
 
-// StartKubelet runs a Kubelet until the test ends. The times in the status of Pods come from now.
+// StartKubelet runs a Kubelet for the namespace ns until the test ends. It calls now for the timestamps in Pod
+// statuses.
 func StartKubelet(t testing.TB, server *APIServer, ns string, now func() time.Time) *Kubelet {
 	t.Helper()
 	c := server.Client
@@ -104,7 +105,7 @@ func (k *Kubelet) sync(ctx context.Context, pod *corev1.Pod) error {
 // start sets the status of a bound Pod according to its images.
 func (k *Kubelet) start(pod *corev1.Pod) {
 	now := k.now()
-	start := now.Add(-2 * time.Second) // Whether a Pod was ever Ready is decided by whole seconds.
+	start := now.Add(-2 * time.Second) // Start earlier, because whether a Pod was ever Ready is determined from timestamps with a resolution of one second.
 	pod.Status.Phase = corev1.PodPending
 	pod.Status.StartTime = &metav1.Time{Time: start}
 	initialized := true
@@ -164,7 +165,7 @@ func SetPodCondition(pod *corev1.Pod, t corev1.PodConditionType, value bool, sin
 	pod.Status.Conditions = append(pod.Status.Conditions, c)
 }
 
-// Update changes the status of a Pod.
+// Update applies change to the status of the named Pod, and retries on conflicts.
 func (k *Kubelet) Update(name string, change func(*corev1.Pod)) {
 	k.t.Helper()
 	ctx := context.Background()
@@ -181,7 +182,7 @@ func (k *Kubelet) Update(name string, change func(*corev1.Pod)) {
 	}
 }
 
-// Crash restarts a container; the Pod is not Ready afterwards.
+// Crash simulates a crash and restart of the named Pod's first container. The Pod is not Ready afterwards.
 func (k *Kubelet) Crash(name string) {
 	k.t.Helper()
 	k.Update(name, func(pod *corev1.Pod) {
@@ -208,7 +209,7 @@ func (k *Kubelet) SetReady(name string, value bool) {
 	})
 }
 
-// Fail sets the phase Failed, as an eviction does.
+// Fail puts the named Pod into phase Failed, as a kubelet eviction does.
 func (k *Kubelet) Fail(name string) {
 	k.t.Helper()
 	k.Update(name, func(pod *corev1.Pod) {
@@ -219,14 +220,15 @@ func (k *Kubelet) Fail(name string) {
 	})
 }
 
-// KeepTerminating keeps Pods with that name prefix in Terminating.
+// KeepTerminating keeps deleted Pods whose names begin with prefix in the Terminating state, until FinishTerminating is
+// called.
 func (k *Kubelet) KeepTerminating(prefix string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.held[prefix] = true
 }
 
-// FinishTerminating ends the terminating Pods that KeepTerminating kept.
+// FinishTerminating undoes KeepTerminating for prefix, and removes the terminating Pods that it kept.
 func (k *Kubelet) FinishTerminating(prefix string) {
 	k.t.Helper()
 	k.mu.Lock()
@@ -245,8 +247,8 @@ func (k *Kubelet) FinishTerminating(prefix string) {
 	}
 }
 
-// SetFull sets whether the node has no resources for further Pods. Waiting Pods are bound at their next
-// change or when they are recreated.
+// SetFull sets whether the node is full, in which case new Pods stay pending. After SetFull(false), a pending Pod is
+// bound only when it next changes or is recreated.
 func (k *Kubelet) SetFull(full bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -25,8 +25,9 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// RejectUpdates creates a policy for updates of a resource, and deletes it when allow is called. It takes effect a
-// moment later.
+// RejectUpdates creates a ValidatingAdmissionPolicy that rejects updates to a resource of ModelServing's API group in a
+// namespace, except when the CEL expression unless is true. The policy takes a moment to apply. It is deleted when
+// allow is called or the test ends.
 func (s *APIServer) RejectUpdates(t testing.TB, namespace, resource, unless, message string) (allow func()) {
 	t.Helper()
 	name := strings.ReplaceAll(resource, "/", "-") + "-in-" + namespace
@@ -67,13 +68,13 @@ func (s *APIServer) RejectUpdates(t testing.TB, namespace, resource, unless, mes
 	return allow
 }
 
-// Patch sets the field at a JSON pointer to a JSON value.
+// Patch is a change that Mutate makes: it sets the field at the JSON pointer Path to the JSON in Value.
 type Patch struct{ Path, Value string }
 
 const annotationStamp = "stamp"
 
-// Mutate runs a mutating webhook for a namespace until the test ends. patches has its changes by resource. It also stamps
-// the objects, so that no write is without effect.
+// Mutate runs a mutating webhook for a namespace until the test ends. patches holds the change to make for each
+// resource. The webhook also adds an annotation that is unique to each request, so that every write changes the object.
 func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Patch) {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -92,7 +93,7 @@ func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Pa
 			UID: review.Request.UID, Allowed: true, PatchType: ptr.To(admissionv1.PatchTypeJSONPatch),
 			Patch: fmt.Appendf(nil, `[{"op":"add","path":%q,"value":%s},{"op":"add","path":%q,"value":%s}]`, stamp.Path, stamp.Value, own.Path, own.Value),
 		}
-		_ = json.NewEncoder(w).Encode(review) // The API server reports a lost answer.
+		_ = json.NewEncoder(w).Encode(review) // The API server reports a lost response.
 	}))
 	t.Cleanup(server.Close)
 	config := &admissionregistrationv1.MutatingWebhookConfiguration{

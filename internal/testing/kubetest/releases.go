@@ -19,7 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// RecordObjects writes objects to a file, with their UIDs, generations and status.
+// RecordObjects writes objects to a YAML file, including their UIDs, generations and status, so that later versions can
+// be tested against what a release stored.
 func RecordObjects(t testing.TB, file string, objects []client.Object) {
 	t.Helper()
 	out, scheme := []byte("# Written by hack/record-release.sh\n"), Scheme()
@@ -42,8 +43,8 @@ func RecordObjects(t testing.TB, file string, objects []client.Object) {
 	}
 }
 
-// HasWhole checks that today's API server returns every value of the spec and the status of a recorded object, and that
-// today's Go types know all of its fields. It may have more values, and other messages.
+// HasWhole checks that the current API server returns every value in a recorded object's spec and status, and that the
+// current Go types know all of its fields. The returned object may have additional values and different messages.
 func (s *APIServer) HasWhole(ctx context.Context, recorded *unstructured.Unstructured) error {
 	typed, err := s.Client.Scheme().New(recorded.GroupVersionKind())
 	if err != nil {
@@ -89,8 +90,8 @@ func hasValues(path string, recorded, current any) (err error) {
 	return err
 }
 
-// AsIfRecordedAt moves all times of a record by the same amount, so that no deadline has passed: the latest time in a field of
-// this name becomes now.
+// AsIfRecordedAt shifts all timestamps in a recorded file by the same amount, so that no deadline has passed. The
+// latest timestamp in a field with the given name becomes now.
 func AsIfRecordedAt(t testing.TB, now time.Time, field string, recorded []byte) []byte {
 	t.Helper()
 	const wholeSeconds, anyTime = "2006-01-02T15:04:05", `\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`

@@ -10,7 +10,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// NeedsKubernetes skips a test if the API server is older than a version such as "1.37".
+// NeedsKubernetes skips the test if the API server is older than minimum, which is a version such as "1.37".
 func NeedsKubernetes(t testing.TB, config *rest.Config, minimum string) {
 	t.Helper()
 	server, err := discovery.NewDiscoveryClientForConfigOrDie(config).ServerVersion()

@@ -5,14 +5,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Failure is a message about a Pod, with parts of the cause and the way out that a user must be told.
+// Failure is an error message about a Pod. Cause and Remedy are phrases that Gangway's diagnosis of the message must
+// contain.
 type Failure struct {
-	// Reason is the kubelet's, and decides where the Message appears.
+	// Reason is the kubelet's reason, which determines where in the Pod's status or Events the Message appears.
 	Reason, Message string
 	Cause, Remedy   string
 }
 
-// Failures are named after the program that prints the message.
+// Failures holds sample failures. Each key begins with the program that prints the message.
 var Failures = map[string]Failure{
 	"toolkit-old-driver": {
 		"StartError", "failed to create containerd task: OCI runtime create failed: error running hook: exit status 1, stdout: , stderr: Auto-detected mode as 'legacy'\n" +
@@ -98,7 +99,8 @@ var Failures = map[string]Failure{
 	},
 }
 
-// Inject gives a Pod the status that the fault leaves, and returns the kubelet's Event with the message, or nil.
+// Inject gives pod the status that the failure causes. It returns the kubelet's Event with the message, or nil if the
+// message appears only in the status.
 func (f Failure) Inject(pod *corev1.Pod) *corev1.Event {
 	pod.Status = corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: pod.Spec.Containers[0].Name}}}
 	c := &pod.Status.ContainerStatuses[0]

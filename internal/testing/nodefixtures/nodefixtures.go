@@ -1,4 +1,5 @@
-// Package nodefixtures has nodes as users get them from clouds and distributions, and the messages that their faults leave.
+// Package nodefixtures provides test data for Gangway's diagnoses: Nodes as clouds and Kubernetes distributions create
+// them, and the error messages that node problems produce.
 package nodefixtures
 
 import (
@@ -15,7 +16,7 @@ import (
 //go:embed nodes.yaml
 var nodesFile []byte
 
-// Node returns an entry of nodes.yaml, which is also its name.
+// Node returns the entry of nodes.yaml with the key kind, which also becomes the Node's name.
 func Node(t testing.TB, kind string) *corev1.Node {
 	t.Helper()
 	var nodes map[string]*corev1.Node
@@ -29,7 +30,7 @@ func Node(t testing.TB, kind string) *corev1.Node {
 	return node
 }
 
-// Slice returns a GPU of a node as NVIDIA's driver for DRA publishes it.
+// Slice returns a ResourceSlice with one GPU on the given node, as NVIDIA's DRA driver publishes it.
 func Slice(node string) *resourcev1.ResourceSlice {
 	return &resourcev1.ResourceSlice{
 		ObjectMeta: metav1.ObjectMeta{Name: node},

@@ -15,12 +15,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra/celselector"
 )
 
-// LabelProduct is the node label that comes with the device plugin.
+// LabelProduct is the node label that names the GPU model in clusters that use NVIDIA's device plugin.
 const LabelProduct = "nvidia.com/gpu.product"
 
 const pluginResource = "nvidia.com/gpu"
 
-// Objects are the DRA objects of a cluster.
+// Objects holds the DRA objects of a simulated cluster.
 type Objects struct {
 	Slices    []resourcev1.ResourceSlice
 	Classes   []resourcev1.DeviceClass
@@ -28,12 +28,14 @@ type Objects struct {
 	Templates []resourcev1.ResourceClaimTemplate
 }
 
-// Read returns what an administrator reads.
+// Read returns the objects in the form that package capacity uses, as an administrator who may read all of them would
+// get them.
 func (o *Objects) Read() capacity.DRAObjects {
 	return capacity.DRAObjects{Catalog: dra.NewCatalog(o.Slices, o.Classes, celselector.Compile), Claims: o.Claims, Templates: o.Templates}
 }
 
-// Migrate rewrites nodes and Pods that use the device plugin, so that they use DRA for the same GPUs. The Pods need unique names.
+// Migrate rewrites nodes and Pods that use the device plugin, so that they use DRA for the same GPUs, and returns the
+// DRA objects that they need. The Pods must have unique names.
 func Migrate(nodes []corev1.Node, pods []corev1.Pod) *Objects {
 	o, used := &Objects{Classes: Classes()}, map[string]int64{}
 	for i := range nodes {
@@ -65,7 +67,8 @@ func Migrate(nodes []corev1.Node, pods []corev1.Pod) *Objects {
 	return o
 }
 
-// Request replaces the GPU limit of a Pod's first container, and a nodeSelector for a product, with a template. It returns the limit.
+// Request replaces the GPU limit of a Pod's first container, and any nodeSelector for a GPU product, with a
+// ResourceClaimTemplate that it adds to o. It returns the number of GPUs.
 func (o *Objects) Request(namespace string, pod *corev1.PodSpec) int64 {
 	limit := pod.Containers[0].Resources.Limits[pluginResource]
 	if limit.Value() == 0 {

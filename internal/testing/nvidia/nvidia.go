@@ -1,4 +1,5 @@
-// Package nvidia builds the objects that NVIDIA's DRA driver publishes, and claims for its devices.
+// Package nvidia builds test objects for Dynamic Resource Allocation (DRA): the ResourceSlices and DeviceClasses of
+// NVIDIA's DRA driver, and ResourceClaims for its devices.
 package nvidia
 
 import (
@@ -14,22 +15,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 )
 
-// Product is a GPU model. The versions are semantic versions, and Memory is a quantity.
+// Product describes a GPU model. ComputeCapability and DriverVersion are semantic versions, and Memory is a Kubernetes
+// quantity.
 type Product struct{ Name, Architecture, ComputeCapability, DriverVersion, Memory string }
 
-// L4 is a small GPU without MIG.
+// L4 is a small GPU that does not support MIG.
 var L4 = Product{"NVIDIA L4", "Ada Lovelace", "8.9.0", "580.65.6", "23034Mi"}
 
-// A100 is the model with 80 GB.
+// A100 is the A100 variant with 80 GB of memory.
 var A100 = Product{"NVIDIA A100-SXM4-80GB", "Ampere", "8.0.0", "580.65.6", "80Gi"}
 
-// H100 is the SXM model.
+// H100 is the SXM variant of the H100.
 var H100 = Product{"NVIDIA H100 80GB HBM3", "Hopper", "9.0.0", "580.65.6", "81559Mi"}
 
-// RequestName is the name of the request in a ClaimSpec.
+// RequestName is the name of the device request in the specs that ClaimSpec returns.
 const RequestName = "gpu"
 
-// Slice returns a node's slice with whole GPUs, which are named gpu-0, gpu-1 and so on.
+// Slice returns a node's ResourceSlice with whole GPUs, which are named gpu-0, gpu-1 and so on.
 func Slice(node string, p Product, gpus int) *resourcev1.ResourceSlice {
 	s := &resourcev1.ResourceSlice{
 		ObjectMeta: metav1.ObjectMeta{Name: node + "-" + dra.Driver},
@@ -66,7 +68,8 @@ func MIGSlice(node string, p Product, profiles ...string) *resourcev1.ResourceSl
 	return s
 }
 
-// h100Profiles are MIG profiles of the H100. Each starts at certain of the GPU's eight memory slices, and takes a number of them.
+// h100Profiles lists MIG profiles of the H100. A profile occupies size of the GPU's eight memory slices, and can begin
+// at the slices in starts.
 var h100Profiles = []struct {
 	name, memory string
 	size         int
@@ -108,8 +111,8 @@ func DynamicMIGSlice(node string) *resourcev1.ResourceSlice {
 	return s
 }
 
-// Share lets several claims allocate a device. By default, a claim consumes all of the memory if the driver shares GPUs by memory, and
-// otherwise none of it.
+// Share lets several ResourceClaims allocate the device d. A claim that requests no amount of memory consumes all of it
+// if byMemory is true, and none otherwise.
 func Share(d *resourcev1.Device, byMemory bool) {
 	memory := d.Capacity["memory"]
 	memory.RequestPolicy = &resourcev1.CapacityRequestPolicy{
@@ -137,7 +140,7 @@ func (p Product) device(name, kind string, memory resource.Quantity) resourcev1.
 
 func text(s string) resourcev1.DeviceAttribute { return resourcev1.DeviceAttribute{StringValue: &s} }
 
-// Classes returns the classes gpu.nvidia.com and mig.nvidia.com.
+// Classes returns the DeviceClasses gpu.nvidia.com and mig.nvidia.com.
 func Classes() []resourcev1.DeviceClass {
 	class := func(name, kind string, extendedResource *string) resourcev1.DeviceClass {
 		return resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: resourcev1.DeviceClassSpec{
@@ -147,7 +150,7 @@ func Classes() []resourcev1.DeviceClass {
 	return []resourcev1.DeviceClass{class(dra.ClassGPU, dra.TypeGPU, new("nvidia.com/gpu")), class(dra.ClassMIG, dra.TypeMIG, nil)}
 }
 
-// Has returns an expression that compares an attribute with a string.
+// Has returns a CEL expression that is true for devices whose attribute equals value.
 func Has(attribute, value string) string {
 	return fmt.Sprintf("device.attributes['%s'].%s == '%s'", dra.Driver, attribute, value)
 }
@@ -160,7 +163,7 @@ func Selectors(expressions ...string) (all []resourcev1.DeviceSelector) {
 	return all
 }
 
-// ClaimSpec returns a spec with one request.
+// ClaimSpec returns a ResourceClaim spec with one request, for count devices of a class that match the CEL selectors.
 func ClaimSpec(class string, count int64, selectors ...string) resourcev1.ResourceClaimSpec {
 	return resourcev1.ResourceClaimSpec{Devices: resourcev1.DeviceClaim{Requests: []resourcev1.DeviceRequest{{
 		Name: RequestName,
@@ -170,14 +173,15 @@ func ClaimSpec(class string, count int64, selectors ...string) resourcev1.Resour
 	}}}}
 }
 
-// Template returns a ResourceClaimTemplate.
+// Template returns a ResourceClaimTemplate for claims with the given spec.
 func Template(namespace, name string, spec resourcev1.ResourceClaimSpec) *resourcev1.ResourceClaimTemplate {
 	return &resourcev1.ResourceClaimTemplate{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: resourcev1.ResourceClaimTemplateSpec{Spec: spec},
 	}
 }
 
-// Allocated returns a claim that holds some devices of a node, and is reserved for some Pods.
+// Allocated returns a ResourceClaim to which the named devices of a node are allocated, and which is reserved for the
+// given Pods.
 func Allocated(namespace, name, node string, deviceNames []string, pods ...*corev1.Pod) *resourcev1.ResourceClaim {
 	class := dra.ClassGPU
 	if strings.Contains(deviceNames[0], "-mig-") {

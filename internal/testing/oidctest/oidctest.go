@@ -1,5 +1,5 @@
-// Package oidctest is an OpenID Connect issuer for tests. It signs with the standard library, so that the library which
-// verifies tokens is not tested against itself.
+// Package oidctest provides a mock OpenID Connect issuer and signs tokens for tests. It signs with the standard
+// library, so that the library which verifies tokens is not tested against itself.
 package oidctest
 
 import (
@@ -19,10 +19,10 @@ import (
 	"time"
 )
 
-// Object is a header, claims or a key in JSON.
+// Object is a JSON object: a token's header or claims, or a JSON Web Key.
 type Object map[string]any
 
-// With returns a copy with other members. A member that is nil is removed.
+// With returns a copy of o with the fields in changes added or replaced. A field whose value is nil is removed.
 func (o Object) With(changes Object) Object {
 	changed := maps.Clone(o)
 	maps.Copy(changed, changes)
@@ -30,19 +30,19 @@ func (o Object) With(changes Object) Object {
 	return changed
 }
 
-// Claims returns those of a token that is valid for an hour.
+// Claims returns the claims of a token that is valid for an hour.
 func Claims(issuer, audience, subject string) Object {
 	now := time.Now().Unix()
 	return Object{"iss": issuer, "aud": audience, "sub": subject, "iat": now, "exp": now + 3600}
 }
 
-// Key signs tokens.
+// Key is a private key that signs tokens.
 type Key struct {
 	ID, Algorithm string
 	private       crypto.Signer
 }
 
-// NewKey returns a key for RS256, ES256 or EdDSA.
+// NewKey generates a key for the algorithm RS256, ES256 or EdDSA.
 func NewKey(id, algorithm string) Key {
 	k := Key{ID: id, Algorithm: algorithm}
 	switch algorithm {
@@ -56,7 +56,7 @@ func NewKey(id, algorithm string) Key {
 	return k
 }
 
-// Public returns the JSON Web Key.
+// Public returns the public key as a JSON Web Key.
 func (k Key) Public() Object {
 	key := Object{"kid": k.ID, "alg": k.Algorithm, "use": "sig"}
 	switch public := k.private.Public().(type) {
@@ -70,7 +70,8 @@ func (k Key) Public() Object {
 	}
 }
 
-// Sign returns a token. The header changes the usual one, and can be nil.
+// Sign returns a signed JWT with the given claims. The fields in header override the default header, and header may be
+// nil.
 func (k Key) Sign(header, claims Object) string {
 	text := Unsigned(Object{"alg": k.Algorithm, "kid": k.ID, "typ": "JWT"}.With(header), claims)
 	digest := sha256.Sum256([]byte(text))
@@ -79,7 +80,7 @@ func (k Key) Sign(header, claims Object) string {
 	case *rsa.PrivateKey:
 		signature = must(rsa.SignPKCS1v15(nil, private, crypto.SHA256, digest[:]))
 	case *ecdsa.PrivateKey:
-		r, s, _ := ecdsa.Sign(rand.Reader, private, digest[:]) // The key is valid.
+		r, s, _ := ecdsa.Sign(rand.Reader, private, digest[:]) // Signing cannot fail, because the key is valid.
 		signature = append(r.FillBytes(make([]byte, 32)), s.FillBytes(make([]byte, 32))...)
 	case ed25519.PrivateKey:
 		signature = ed25519.Sign(private, []byte(text))
@@ -87,15 +88,15 @@ func (k Key) Sign(header, claims Object) string {
 	return text + "." + Base64(signature)
 }
 
-// Unsigned returns the first two parts of a token.
+// Unsigned returns the header and claims parts of a JWT, without a signature.
 func Unsigned(header, claims Object) string {
 	return Base64(must(json.Marshal(header))) + "." + Base64(must(json.Marshal(claims)))
 }
 
-// KeySet returns a JSON Web Key Set.
+// KeySet encodes keys as a JSON Web Key Set.
 func KeySet(keys ...Object) []byte { return must(json.Marshal(Object{"keys": keys})) }
 
-// Base64 is the variant that tokens use.
+// Base64 encodes data as unpadded base64url, which JWTs use.
 func Base64(data []byte) string { return base64.RawURLEncoding.EncodeToString(data) }
 
 func must[T any](value T, err error) T {
@@ -105,7 +106,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// Issuer is the http.Handler of an issuer.
+// Issuer is an http.Handler that serves an OIDC issuer's discovery document and key set.
 type Issuer struct {
 	URL string
 
@@ -114,14 +115,14 @@ type Issuer struct {
 	fetches int
 }
 
-// Publish replaces the keys. Without any, the Issuer is down.
+// Publish replaces the Issuer's keys. Without any keys, the Issuer responds with 503 to simulate an outage.
 func (i *Issuer) Publish(keys ...Object) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.keys = keys
 }
 
-// Fetches returns how often the keys were sent.
+// Fetches returns how often the Issuer has served its key set.
 func (i *Issuer) Fetches() int {
 	i.mu.Lock()
 	defer i.mu.Unlock()

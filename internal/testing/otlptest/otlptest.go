@@ -1,4 +1,4 @@
-// Package otlptest is an OTLP endpoint for tests of the audit log.
+// Package otlptest provides a mock OTLP trace endpoint, which collects the spans that audit log tests send.
 package otlptest
 
 import (
@@ -19,7 +19,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// Receiver keeps the spans that it is sent over HTTP or gRPC. Its zero value is ready for use.
+// Receiver stores the spans that it receives over HTTP or gRPC. Its zero value is ready for use.
 type Receiver struct {
 	collectorpb.UnimplementedTraceServiceServer
 
@@ -27,13 +27,13 @@ type Receiver struct {
 	spans []Span
 }
 
-// Span is a received span.
+// Span is a span that was received over OTLP, with helpers for reading it.
 type Span struct{ *tracepb.Span }
 
 // IsProbe reports whether the span is a synthetic record with which a proxy tests its endpoint.
 func (s Span) IsProbe() bool { return s.GetName() == "gangway.audit.probe" }
 
-// Get returns an attribute as text, or "".
+// Get returns the value of an attribute as a string, or "" if the span does not have the attribute.
 func (s Span) Get(key string) string {
 	i := slices.IndexFunc(s.GetAttributes(), func(a *commonpb.KeyValue) bool { return a.GetKey() == key })
 	if i < 0 {
@@ -49,7 +49,7 @@ func (s Span) Get(key string) string {
 	}
 }
 
-// Read returns the spans in an export request. Like a collector, it fails for invalid UTF-8.
+// Read returns the spans in an OTLP/HTTP export request. Like a real collector, it rejects invalid UTF-8.
 func Read(r *http.Request) ([]Span, error) {
 	if kind := r.Header.Get("Content-Type"); r.Method != http.MethodPost || kind != "application/x-protobuf" {
 		return nil, fmt.Errorf("the request is a %s with the Content-Type %q", r.Method, kind)
@@ -86,7 +86,7 @@ func (r *Receiver) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 	w.Header().Set("Content-Type", "application/x-protobuf")
 }
 
-// Export implements the gRPC service.
+// Export implements OTLP's gRPC trace service.
 func (r *Receiver) Export(_ context.Context, request *collectorpb.ExportTraceServiceRequest) (*collectorpb.ExportTraceServiceResponse, error) {
 	r.add(spansOf(request))
 	return &collectorpb.ExportTraceServiceResponse{}, nil
@@ -98,14 +98,14 @@ func (r *Receiver) add(spans []Span) {
 	r.spans = append(r.spans, slices.DeleteFunc(spans, Span.IsProbe)...)
 }
 
-// Spans returns the records that have arrived so far, without probes.
+// Spans returns the audit records that have arrived so far, excluding probes.
 func (r *Receiver) Spans() []Span {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.spans)
 }
 
-// Await returns the record of the request with an X-Request-Id.
+// Await waits for the audit record of the request with the given X-Request-Id, and returns it.
 func (r *Receiver) Await(t testing.TB, requestID string) (found Span) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the audit record of "+requestID+" arrives", func(context.Context) error {

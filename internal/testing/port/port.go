@@ -1,4 +1,5 @@
-// Package port finds ports for programs that tests start.
+// Package port reserves free TCP ports for the programs that tests start, so that concurrent tests do not pick the same
+// port.
 package port
 
 import (
@@ -6,9 +7,9 @@ import (
 	"net"
 )
 
-// Reserve returns a free TCP port of the loopback address. It leaves a closed connection of the port in TIME_WAIT. For
-// a minute, Linux then gives the port to no other test that asks for a free one, but a server can listen on it by
-// number with SO_REUSEADDR, which Go always sets.
+// Reserve returns a free TCP port on the loopback address. It leaves a closed connection on that port in TIME_WAIT. For
+// a minute, Linux then does not give the port to any other test that asks for a free one, but a server can listen on it
+// by number with SO_REUSEADDR, which Go always sets.
 func Reserve() (int, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -24,6 +25,6 @@ func Reserve() (int, error) {
 	if err != nil {
 		return 0, fmt.Errorf("reserve a port: %w", err)
 	}
-	// The side that closes first keeps the state.
+	// The side that closes first enters TIME_WAIT, so close the server's side first.
 	return l.Addr().(*net.TCPAddr).Port, server.Close()
 }

@@ -15,7 +15,8 @@ import (
 
 const hashSlots = 16384
 
-// StartCluster returns the primaries of a cluster that is ready. They have equal ranges of the hash slots, in their order.
+// StartCluster starts a Valkey or Redis cluster, waits until it is ready, and returns its primaries. They own equal
+// ranges of the hash slots, in the returned order.
 func StartCluster(t testing.TB, shards int, args ...string) []*Server {
 	t.Helper()
 	var servers []*Server
@@ -44,7 +45,7 @@ func StartCluster(t testing.TB, shards int, args ...string) []*Server {
 	return servers
 }
 
-// Connect returns a connection that ends with the test.
+// Connect returns a connection to the Server that is closed when the test ends.
 func (s *Server) Connect(t testing.TB) redigo.Conn {
 	t.Helper()
 	conn, err := redigo.Dial("tcp", "127.0.0.1:"+s.Port)

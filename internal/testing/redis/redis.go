@@ -12,16 +12,17 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/port"
 )
 
-// Server is a process on the loopback address that stores nothing.
+// Server is a Valkey or Redis process that listens on the loopback address and does not persist its data.
 type Server struct {
 	*exec.Cmd
-	// URL has a timeout that suffices on a busy machine.
+	// URL is the server's redis:// URL, with a timeout that is long enough for a busy machine.
 	URL  string
 	Port string
 	args []string
 }
 
-// Start returns a Server that accepts connections until the end of the test.
+// Start starts a Server with additional command-line arguments, and waits until it accepts connections. The Server is
+// killed when the test ends.
 func Start(t testing.TB, args ...string) *Server {
 	t.Helper()
 	number, err := port.Reserve()
@@ -36,7 +37,7 @@ func Start(t testing.TB, args ...string) *Server {
 	return s
 }
 
-// Restart starts a Server that was killed.
+// Restart starts the Server again after Kill, on the same port, and waits until it accepts connections.
 func (s *Server) Restart(t testing.TB) {
 	t.Helper()
 	program, err := exec.LookPath("valkey-server")
@@ -60,8 +61,8 @@ func (s *Server) Restart(t testing.TB) {
 	t.Fatalf("%s has ended:\n%s", program, &log)
 }
 
-// Kill ends the process at once.
+// Kill kills the process and waits for it to exit.
 func (s *Server) Kill() {
-	_ = s.Process.Kill() // It may have ended.
+	_ = s.Process.Kill() // The process may have exited already.
 	_ = s.Wait()
 }

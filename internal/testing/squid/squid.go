@@ -1,5 +1,5 @@
-// Package squid runs the real squid for a test, as the proxy of a company: it asks for a password, and can open TLS with an
-// authority of its own. It reaches only the servers that the test names, and asks no name server.
+// Package squid runs a real squid as a corporate proxy for a test. The proxy requires a password, and can intercept TLS
+// with its own certificate authority. It reaches only the servers that the test names, and makes no DNS queries.
 package squid
 
 import (
@@ -35,23 +35,25 @@ import (
 //go:embed squid.conf.tmpl
 var configuration string
 
-// Options say what a Proxy reaches.
+// Options configures a Proxy and the servers behind it.
 type Options struct {
-	// Servers has the handler for each name, such as hub.example.test. Only squid can resolve these names.
+	// Servers maps host names, such as hub.example.test, to their handlers. Only squid can resolve these names.
 	Servers map[string]http.Handler
-	// Intercepts makes squid open each TLS connection, and show the client a certificate of its own authority.
+	// Intercepts makes squid decrypt every TLS connection, and present the client with a certificate from its own
+	// certificate authority.
 	Intercepts bool
 	// IP is the address of this machine on which squid listens. Default: 127.0.0.1.
 	IP string
 }
 
-// Proxy is a squid that runs until the end of the test.
+// Proxy is a squid process that runs until the test ends.
 type Proxy struct {
-	// URL has no user and no password.
+	// URL is the proxy's URL without credentials.
 	URL string
-	// Password has characters that a URL must escape.
+	// User and Password are the proxy's credentials. Password contains characters that a URL must escape.
 	User, Password string
-	// Authority is the certificate, in PEM, that a client must trust: squid's own if it intercepts, and otherwise that of the servers.
+	// Authority is the CA certificate, in PEM, that a client must trust. It is squid's own CA if squid intercepts TLS,
+	// and otherwise the servers' CA.
 	Authority []byte
 
 	// secret is the part of the password that no escaping changes.
@@ -59,14 +61,15 @@ type Proxy struct {
 	options Options
 	dir     string
 	address string
-	// service is a name that keeps the shared memory of several squids apart.
+	// service is a unique service name, which keeps the shared memory of concurrent squid processes separate.
 	service string
-	// ports are those of the servers, by scheme.
+	// ports holds the port of the servers for each URL scheme.
 	ports   map[string]string
 	process *exec.Cmd
 }
 
-// Start runs the servers on loopback, with and without TLS, and a squid that accepts connections.
+// Start runs the servers on the loopback address, with and without TLS, starts squid, and waits until squid accepts
+// connections.
 func Start(t testing.TB, o Options) *Proxy {
 	t.Helper()
 	_, port, _ := net.SplitHostPort(gangwaytesting.FreeAddress(t))
@@ -74,7 +77,7 @@ func Start(t testing.TB, o Options) *Proxy {
 	p := &Proxy{User: "gangway", Password: "p#@ss/" + secret, secret: secret, options: o, address: net.JoinHostPort(cmp.Or(o.IP, "127.0.0.1"), port)}
 	p.URL, p.service = "http://"+p.address, rand.Text()
 
-	// A squid that root starts becomes another user, who cannot enter a TempDir.
+	// If root starts squid, it switches to another user, who cannot enter a directory from t.TempDir.
 	var err error
 	p.dir, err = os.MkdirTemp("", "squid") //nolint:usetesting // See above.
 	check(t, err)
@@ -102,29 +105,30 @@ func Start(t testing.TB, o Options) *Proxy {
 	return p
 }
 
-// URLWithPassword returns what a program needs as HTTPS_PROXY.
+// URLWithPassword returns the proxy's URL with credentials, for use as HTTPS_PROXY.
 func (p *Proxy) URLWithPassword() string {
 	return (&url.URL{Scheme: "http", User: url.UserPassword(p.User, p.Password), Host: p.address}).String()
 }
 
-// HasPassword reports whether a text has the password: plain, escaped for a URL, or encoded for a header.
+// HasPassword reports whether text contains the password, whether plain, escaped for a URL, or encoded for a header.
 func (p *Proxy) HasPassword(text string) bool {
 	return strings.Contains(text, p.secret) || strings.Contains(text, base64.StdEncoding.EncodeToString([]byte(p.User+":"+p.Password)))
 }
 
-// HTTPS returns the URL of a server. For a name that is not among the Servers, squid responds with status 403.
+// HTTPS returns the https URL of the server with the given name. For a name that is not in Options.Servers, squid
+// responds with status 403.
 func (p *Proxy) HTTPS(name string) string {
 	return "https://" + net.JoinHostPort(name, p.ports["https"])
 }
 
-// HTTP returns the URL of a server without TLS.
+// HTTP returns the plain http URL of the server with the given name.
 func (p *Proxy) HTTP(name string) string { return "http://" + net.JoinHostPort(name, p.ports["http"]) }
 
-// AccessLog has a line for each request that has ended, such as "gangway GET https://hub.example.test:4711/a 200". A tunnel that
-// squid does not open has the method CONNECT.
+// AccessLog returns squid's access log, which has a line for each finished request, such as "gangway GET
+// https://hub.example.test:4711/a 200". A tunnel that squid does not intercept is logged with the method CONNECT.
 func (p *Proxy) AccessLog() string { return p.read("access.log") }
 
-// Restart starts squid again, with the Password that the Proxy has now.
+// Restart restarts squid with the current value of Password, and waits until it accepts connections.
 func (p *Proxy) Restart(t testing.TB) {
 	t.Helper()
 	p.Stop()
@@ -147,12 +151,12 @@ func (p *Proxy) Restart(t testing.TB) {
 	})
 }
 
-// Stop ends squid and its connections at once. An orderly end would take two seconds.
+// Stop kills squid, which closes its connections immediately. A graceful shutdown would take two seconds.
 func (p *Proxy) Stop() {
 	if p.process == nil {
 		return
 	}
-	_ = p.process.Process.Kill() // It may have ended.
+	_ = p.process.Process.Kill() // The process may have exited already.
 	_ = p.process.Wait()
 	p.process = nil
 	sharedMemory, _ := filepath.Glob("/dev/shm/" + p.service + "-*")
@@ -196,7 +200,7 @@ func (p *Proxy) write(t testing.TB, name, content string) {
 }
 
 func (p *Proxy) read(name string) string {
-	content, _ := os.ReadFile(filepath.Join(p.dir, name)) // squid may not have written it yet.
+	content, _ := os.ReadFile(filepath.Join(p.dir, name)) // squid may not have written the file yet.
 	return string(content)
 }
 

@@ -1,4 +1,5 @@
-// Package vllmapi answers what other routers ask of vLLM before they use it, for the benchmarks that compare them with Gangway.
+// Package vllmapi mocks the vLLM endpoints that other routers call before they use a server. It exists for the
+// benchmarks that compare those routers with Gangway.
 package vllmapi
 
 import (
@@ -13,7 +14,8 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// New returns the API of a server with one model. The caller adds the metrics and the chats.
+// New returns a mux with the auxiliary endpoints of a vLLM server that serves one model. The caller adds the handlers
+// for metrics and chat completions.
 func New(model string) *http.ServeMux {
 	mux := http.NewServeMux()
 	for pattern, answer := range map[string]string{
@@ -28,17 +30,18 @@ func New(model string) *http.ServeMux {
 	return mux
 }
 
-// bodies are reused, because a benchmark shares the CPU with the routers.
+// bodies pools the buffers for request bodies, because the mock shares the CPU with the routers during a benchmark.
 var bodies = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
-// tokenize answers vllm-router, which silently chooses by load alone if it gets no tokens. It asks every engine for those of
-// every prompt. Tokens of the real size would take a whole core for that, and larger ones show it the same common prefixes.
+// tokenize returns fake token IDs for a prompt to vllm-router, which silently balances by load alone if it gets no
+// tokens. That router asks every engine to tokenize every prompt. Tokens of a realistic size would take a whole core,
+// and these larger tokens show the router the same common prefixes.
 func tokenize(w http.ResponseWriter, r *http.Request) {
 	const tokenBytes, vocabulary = 64, 100_000
 	body := bodies.Get().(*bytes.Buffer)
 	defer bodies.Put(body)
 	body.Reset()
-	_, _ = body.ReadFrom(r.Body) // The client notices a request that was cut.
+	_, _ = body.ReadFrom(r.Body) // The client notices if its request was cut off.
 	_, text, _ := bytes.Cut(body.Bytes(), []byte(`"messages":[`))
 	text, _, _ = bytes.Cut(text, []byte("]"))
 	answer := append(make([]byte, 0, len(text)/8), `{"token_ids":[1`...)
