@@ -14,11 +14,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
-	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/loadquery"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // This file checks the planner's main invariant: Gangway never takes away more serving capacity than the user allowed,
@@ -302,128 +300,4 @@ func surgeOf(st *workloadv1alpha1.ModelServingStatus, group int, role string) in
 		}
 	}
 	return 0
-}
-
-func (sim *simulation) isEvicted(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
-	return slices.ContainsFunc(ms.Status.Evictions, func(e workloadv1alpha1.EvictionStatus) bool {
-		return e.UID == pod.UID && sim.now.Sub(e.Time.Time) < 2*time.Minute
-	})
-}
-
-// admitEviction simulates the eviction webhook, with a minimum of all groups but one, and checks its verdict. It does
-// not delete the Pod: the API server does that in a later step, or never.
-func (sim *simulation) admitEviction(pod *corev1.Pod) {
-	ms := sim.modelServing()
-	s := state.Snapshot{ModelServing: ms, Pods: sim.ownedPods()}
-	for _, o := range sim.stores[revisions].list() {
-		s.Revisions = append(s.Revisions, o.(*appsv1.ControllerRevision))
-	}
-	minimum := int(*ms.Spec.Replicas) - 1
-	verdict := plan.CheckEviction(s, pod.Name, plan.EvictionMinimum{Groups: minimum}, sim.now)
-	serving := func(all []*corev1.Pod, victim *corev1.Pod) map[int]string {
-		isHit := func(p *corev1.Pod) bool {
-			return victim != nil && p.UID == victim.UID || sim.isEvicted(ms, p) || !isRemoving(&ms.Status, p) && (p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed)
-		}
-		return sim.capacityOf(ms, all, func(p *corev1.Pod) bool {
-			return isRemoving(&ms.Status, p) || isHit(p) || ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup &&
-				slices.ContainsFunc(s.Pods, func(other *corev1.Pod) bool { return groupOf(other) == groupOf(p) && isHit(other) })
-		}).serving
-	}
-	before, after := serving(s.Pods, nil), serving(s.Pods, pod)
-	healed := sim.withoutBriefFailures(s.Pods)
-	loaded := serving(healed, nil)
-	stopsLoaded := len(serving(healed, pod)) < len(loaded)
-	seen := &pass{snapshot: s, startedAt: sim.now}
-	sound := slices.DeleteFunc(slices.Clone(healed), func(p *corev1.Pod) bool { return seen.hasCrashedUnit(p) || seen.isUpdating(p) })
-	hasFailed := stopsLoaded && exceptEvictsFailed.Applies(serving(sound, nil)[groupOf(pod)] == "")
-	switch {
-	case !verdict.Allowed && loaded[groupOf(pod)] == "":
-		sim.violate("eviction refused: %s, but the group of Pod %s does not serve", verdict.Reason, pod.Name)
-	case verdict.Allowed && len(after) < min(len(before), minimum) && (verdict.Spends || !hasFailed && !isRemoving(&ms.Status, pod)):
-		sim.violate("eviction admitted: Pod %s leaves %d serving groups, fewer than %d", pod.Name, len(after), minimum)
-	case verdict.Allowed && stopsLoaded && !hasFailed && len(after) < minimum && !isRemoving(&ms.Status, pod):
-		sim.violate("eviction admitted: the group of Pod %s has only just failed a probe, and %d others serve", pod.Name, len(after))
-	case verdict.Spends:
-		sim.recordEviction(pod)
-	}
-}
-
-// recordEviction adds a Pod to status.evictions, as the webhook does before it admits an eviction.
-func (sim *simulation) recordEviction(pod *corev1.Pod) {
-	updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) {
-		ms.Status.Evictions = append(ms.Status.Evictions, workloadv1alpha1.EvictionStatus{Pod: pod.Name, UID: pod.UID, Time: sim.timestamp()})
-	})
-}
-
-// checkProgress runs when a cluster with limited GPUs is at rest. It checks that the groups that fit and can start are
-// serving, and that the rollout has gone as far as it can.
-func (sim *simulation) checkProgress() {
-	ms, c, free := sim.modelServing(), sim.liveCapacity(), sim.freeGPUs()
-	replicas, _, maxUnavailable := budget(&ms.Spec)
-	size := 0
-	for _, r := range ms.Spec.Template.Roles {
-		size += int(*r.Replicas) * int(1+r.WorkerReplicas)
-	}
-	if size == 0 {
-		return
-	}
-	update, outdated, partial, protected := sim.updateHash(), 0, 0, 0
-	waitsIn := func(g int) func(*corev1.Pod) bool {
-		return func(p *corev1.Pod) bool { return groupOf(p) == g && p.Spec.NodeName == "" }
-	}
-	for g, group := range sim.podsByReplica() {
-		ready := 0
-		for _, r := range group {
-			if sim.available(r) {
-				ready += len(r.pods)
-			}
-		}
-		isUpdated := sim.newest(group) == update
-		if byRole(&ms.Spec) {
-			isUpdated = sim.hasAllRolesUpdated(ms, group)
-		}
-		switch {
-		case isUpdated && ready < size:
-			partial++
-			if size-ready <= free {
-				sim.violate("no progress: group %d lacks %d Pods, and %d GPUs are free", g, size-ready, free)
-			}
-		case isUpdated:
-		case exceptProtectedGroup.Applies(sim.isProtected(g)):
-			protected++
-		case byRole(&ms.Spec) && exceptRoleRollout.Applies(ready < size || slices.ContainsFunc(sim.ownedPods(), waitsIn(g))):
-			partial++
-		default:
-			outdated += min(1, len(sim.scheduledReplicas(sim.ownedPods(), g)))
-		}
-	}
-	switch {
-	case len(c.serving) == 0 && replicas > protected && size <= free:
-		sim.violate("no progress: no group serves, but one of %d Pods fits on the %d free GPUs", size, free)
-	case outdated > 0 && len(c.serving) == 0:
-		sim.violate("no progress: the model is down, and the rollout keeps %d outdated groups", outdated)
-	case outdated > 0 && partial == 0 && len(c.serving) > replicas-maxUnavailable:
-		sim.violate("no progress: %d groups are outdated, although %d serve", outdated, len(c.serving))
-	}
-}
-
-// isProtected reports whether a pause or a partition may keep a group, or some of its replicas, outdated.
-func (sim *simulation) isProtected(g int) bool {
-	spec := &sim.modelServing().Spec
-	if byRole(spec) || isShare(groupPartition(spec)) {
-		return isPaused(spec) || hasPartition(spec) // The planner chooses the groups that a percentage protects.
-	}
-	return isPaused(spec) || sim.positionOf(g, "", g) < protectedOrdinals(groupPartition(spec))
-}
-
-// hasAllRolesUpdated reports whether a group has exactly the roles of the spec, each with its current template.
-func (sim *simulation) hasAllRolesUpdated(ms *workloadv1alpha1.ModelServing, group map[string]*roleReplicaPods) bool {
-	present := map[string]bool{}
-	for _, r := range group {
-		present[r.role] = true
-		if originalLabel(r.pods[0], names.LabelRoleTemplateHash) != sim.roleHashes(ms)[r.role] {
-			return false
-		}
-	}
-	return !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return *r.Replicas > 0 && !present[r.Name] })
 }

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"regexp"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -178,80 +176,6 @@ func vllmSize(c commandline.Command) demand.Size {
 	return size
 }
 
-const vllmOfficialImage = "vllm/vllm-openai"
-
-// IsOfficialVLLMImage reports whether an image is named like the vLLM project's official image, in any registry.
-func IsOfficialVLLMImage(image string) bool { return isImage(image, vllmOfficialImage) }
-
-var (
-	// servesImage matches the official images of vLLM 0.12 and later, whose entrypoint is "vllm serve". It does not
-	// match a mirror's latest tag, which could be any version.
-	servesImage = regexp.MustCompile(`^vllm/vllm-openai(:latest|:nightly)?$|(^|/)vllm/vllm-openai:v(0\.(1[2-9]|[2-9]\d|\d{3})|[1-9])\.`)
-	// serveCommand matches "vllm serve" with any path to the executable, including behind a wrapper or in a shell
-	// script.
-	serveCommand = regexp.MustCompile(`\bvllm\s+serve(\s|$)`)
-	// versionedImage matches an image with vllm in its name and a tag that starts with a version.
-	versionedImage = regexp.MustCompile(`vllm[^/:@]*:v?(\d)\.(\d{1,3})\b[^/]*$`)
-)
-
-// RunsVLLMServe reports whether a container is known to start "vllm serve" rather than the api_server module, which is
-// the entrypoint of other images. The Pod templates of VLLMServices depend on this function, so its results must not
-// change.
-func RunsVLLMServe(image string, command []string) bool {
-	if len(command) > 0 {
-		return serveCommand.MatchString(strings.Join(command, " "))
-	}
-	return servesImage.MatchString(image)
-}
-
-// Support describes whether the engine in an image accepts a particular flag.
-type Support int
-
-// These are the values of Support. SupportUnknown means that the image does not reveal whether it accepts the flag.
-const (
-	SupportUnknown Support = iota
-	Unsupported
-	Supported
-)
-
-// VLLMShutdownSupport returns whether an image accepts VLLMShutdownFlag, based on the vLLM version in its tag.
-func VLLMShutdownSupport(image string) Support { return vllmSupportSince(18, image) }
-
-// VLLMCachedTokens is the setting that makes vLLM report in each response how many prompt tokens came from its prefix
-// cache.
-var VLLMCachedTokens = NewSetting(Optional, "--enable-prompt-tokens-details")
-
-// TakesVLLMCachedTokens reports whether a container's vLLM is known to accept the VLLMCachedTokens flag. The Pod
-// templates of VLLMServices depend on this function, so its results must not change.
-func TakesVLLMCachedTokens(image string, command []string) bool {
-	support := vllmSupportSince(7, image)
-	return support == Supported || support == SupportUnknown && RunsVLLMServe(image, command)
-}
-
-// vllmSupportSince returns whether an image accepts a flag that was added in vLLM 0.firstMinor, based on the image's
-// tag. A wrong Supported would keep the Pods from starting, so a tag that may be a vendor's own product version yields
-// SupportUnknown.
-func vllmSupportSince(firstMinor int, image string) Support {
-	m := versionedImage.FindStringSubmatch(image)
-	if m == nil {
-		return SupportUnknown
-	}
-	if major := m[1]; major != "0" {
-		if strings.Contains(image, "vllm/vllm-openai") {
-			return Supported
-		}
-		return SupportUnknown
-	}
-	if minor, err := strconv.Atoi(m[2]); err == nil && minor >= firstMinor {
-		return Supported
-	}
-	return Unsupported
-}
-
-// hasTimeoutFlags reports whether the image is known to contain vLLM 0.18 or later. An older version would fail to
-// start with --shutdown-timeout or --distributed-timeout-seconds.
-func hasTimeoutFlags(s *Server) bool { return VLLMShutdownSupport(s.Container().Image) == Supported }
-
 func vllmShutdownSeconds(s *Server) int64 {
 	text, isWritten := s.Value(VLLMShutdownFlag)
 	written, isNumber := commandline.Integer(text)
@@ -307,76 +231,6 @@ func vllmVariables(s *Server, c *corev1.Container) []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "VLLM_ENGINE_READY_TIMEOUT_S", Value: strconv.FormatInt(min(seconds, longest), 10)}}
 }
 
-const nixlConnector = "NixlConnector"
-
-// writtenConnector returns the names and values of all --kv-transfer-config flags, including their dotted forms, as one
-// string.
-func writtenConnector(s *Server) string {
-	var words []string
-	for flag := range s.Arguments().Flags() {
-		name, _, _ := strings.Cut(flag.Name, ".")
-		if standsFor(name, []string{VLLMConnectorFlag}) {
-			words = append(words, flag.Name, flag.Value)
-		}
-	}
-	return strings.Join(words, " ")
-}
-
-func connectorSettings(s *Server) []Setting {
-	const config, backends = VLLMConnectorFlag, `["` + libfabricBackend + `"]`
-	role := map[Phase]string{Prefill: "kv_producer", Decode: "kv_consumer"}[s.Phase]
-	if role == "" {
-		return nil
-	}
-	if !hasDottedConnector(s) {
-		members := fmt.Sprintf(`"kv_connector":%q,"kv_role":%q`, nixlConnector, role)
-		if s.usesEFA() {
-			members += `,"kv_connector_extra_config":{"backends":` + backends + `}`
-		}
-		return []Setting{NewSetting(Required, config, "{"+members+"}")}
-	}
-	// vLLM merges dotted keys with each other, and then ignores the JSON form. The second name of each Setting is the
-	// spelling that Gangway's flag parser produces.
-	connector := Setting{[]string{config + ".kv_connector", config + ".kv-connector"}, []string{nixlConnector}, Required}
-	settings := []Setting{connector, {[]string{config + ".kv_role", config + ".kv-role"}, []string{role}, Required}}
-	written, isWritten := s.Value(connector.Names...)
-	usesNIXL := !isWritten || written == nixlConnector
-	if usesNIXL && s.usesEFA() && !strings.Contains(writtenConnector(s), "backends") {
-		settings = append(settings, NewSetting(Required, config+".kv_connector_extra_config.backends", backends))
-	}
-	return settings
-}
-
-func hasDottedConnector(s *Server) bool {
-	_, isDotted := s.Arguments().Last(func(name string) bool { return strings.HasPrefix(name, VLLMConnectorFlag+".") })
-	return isDotted
-}
-
-// vllmTransport returns the NIXL backend that transfers the KV cache. It recognizes only NIXL's default, UCX, and the
-// libfabric backend that the Pod plugin sets, and otherwise returns "".
-func vllmTransport(s *Server) string {
-	connector := writtenConnector(s)
-	switch {
-	case !strings.Contains(connector, nixlConnector) || !s.ShowsAllFlags() || !IsReadable(connector):
-		return ""
-	case !strings.Contains(connector, "backends"):
-		return "UCX"
-	case strings.Contains(connector, `["`+libfabricBackend+`"]`):
-		return libfabricBackend
-	default:
-		return ""
-	}
-}
-
-// vllmUnusedRDMA returns a warning if the server requests EFA but NIXL is not configured to use it. Only EFA is
-// checked, because NIXL's default backend finds other RDMA devices by itself.
-func vllmUnusedRDMA(s *Server) string {
-	if !s.usesEFA() || hasDottedConnector(s) || vllmTransport(s) != "UCX" {
-		return ""
-	}
-	return fmt.Sprintf(`it requests %s: add "kv_connector_extra_config":{"backends":[%q]} to %s`, efaResource, libfabricBackend, VLLMConnectorFlag)
-}
-
 // waitForEntry is a command prefix that waits until the entry Pod's name resolves, and then runs the words that follow
 // it. Those words are passed as arguments, so they never become part of the shell script.
 var waitForEntry = []string{"sh", "-c", `until getent hosts "$` + podmeta.EnvEntryAddress + `"; do sleep 2; done; exec "$@"`, "wait-for-entry"}
@@ -401,22 +255,3 @@ func completeVLLM(s *Server, c *corev1.Container) {
 // CannotBeWorker reports whether the server is unable to run as a worker. That is true for vLLM's Python module, which
 // starts an API server even with --headless.
 func (s *Server) CannotBeWorker() bool { return s.Engine == VLLM && s.IsModule() }
-
-func isSideChannel(v corev1.EnvVar) bool { return v.Name == EnvSideChannelHost }
-
-// AddSideChannel sets EnvSideChannelHost to the Pod's IP address, unless the container already sets that variable.
-func AddSideChannel(c *corev1.Container) {
-	if !slices.ContainsFunc(c.Env, isSideChannel) {
-		address := &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: "status.podIP"}}
-		c.Env = slices.Insert(c.Env, 0, corev1.EnvVar{Name: EnvSideChannelHost, ValueFrom: address})
-	}
-}
-
-// LacksSideChannel reports whether a vLLM prefill Pod does not set EnvSideChannelHost, as can happen if the Pod
-// predates the model's prefill and decode settings. Such a Pod would tell decode servers to fetch the KV cache from
-// localhost, and a decode engine crashes when it reaches itself at that address.
-func LacksSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.PodSpec) bool {
-	return prefilldecode.Of(ms).Protocol == workloadv1alpha1.ProtocolVLLM && !slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool {
-		return slices.ContainsFunc(c.Env, isSideChannel) || mentions(&c, []string{EnvSideChannelHost + "="})
-	})
-}

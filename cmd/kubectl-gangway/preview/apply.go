@@ -5,18 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	jsonpatch "github.com/evanphx/json-patch/v5"
 	authorizationv1 "k8s.io/api/authorization/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
-	"k8s.io/apimachinery/pkg/util/mergepatch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
@@ -143,46 +138,6 @@ func (a *applier) noteNotAsked(result *applied, format string) {
 	}
 }
 
-// reasons converts the status of a rejected request into error messages, one per field.
-func reasons(status metav1.Status) []string {
-	var all []string
-	// For an update, the message also contains the whole object, and the only cause repeats the message.
-	const strictPrefix = "strict decoding error: "
-	if i := strings.LastIndex(status.Message, strictPrefix); i >= 0 {
-		for text := range strings.SplitSeq(status.Message[i+len(strictPrefix):], ", ") {
-			if field, ok := strings.CutPrefix(text, "unknown field "); ok {
-				text = unknownField(strings.Trim(field, `"`))
-			}
-			all = append(all, text)
-		}
-		return all
-	}
-	if status.Details == nil || len(status.Details.Causes) == 0 {
-		return []string{status.Message}
-	}
-	reported := map[string]bool{}
-	for _, cause := range status.Details.Causes {
-		field, repeated := strings.CutPrefix(cause.Field, ".") // The scale subresource validates spec.replicas again, under a path with a leading dot.
-		repeated = repeated && reported[field]
-		reported[field] = true
-		switch {
-		case repeated:
-		case strings.Contains(cause.Message, "some validation rules were not checked"): // This cause only refers to the other causes.
-		case cause.Type == metav1.CauseTypeFieldManagerConflict:
-			all = append(all, fmt.Sprintf("%s: %s; remove the field from the manifest, or add --force-conflicts", field, cause.Message))
-		case cause.Field == "" || cause.Field == "<nil>":
-			all = append(all, cause.Message)
-		default:
-			all = append(all, field+": "+cause.Message)
-		}
-	}
-	return all
-}
-
-func unknownField(path string) string {
-	return path + ": unknown field; correct its name or indentation, or remove it"
-}
-
 // createsNamespace reports whether the input contains a Namespace object with the given name.
 func (a *applier) createsNamespace(name string) bool {
 	return slices.ContainsFunc(a.input, func(obj *unstructured.Unstructured) bool {
@@ -232,34 +187,6 @@ func (a *applier) dryRun(ctx context.Context, local, live *unstructured.Unstruct
 		return after, nil
 	}
 	return after, a.cluster.Patch(ctx, after, client.RawPatch(types.MergePatchType, patch), client.DryRunAll, strict, client.FieldOwner(a.fieldManager))
-}
-
-// clientSidePatch returns the patch that kubectl apply sends for a custom resource. Fields that are in the
-// last-applied-configuration annotation, but no longer in the manifest, are removed. Fields that are in neither stay
-// unchanged. As with kubectl diff, the patch does not update the annotation itself.
-func clientSidePatch(local, live *unstructured.Unstructured) ([]byte, error) {
-	original := []byte(live.GetAnnotations()[corev1.LastAppliedConfigAnnotation])
-	manifest := local.DeepCopy()
-	annotations := manifest.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{} // The last applied configuration also contains an empty map.
-	}
-	delete(annotations, corev1.LastAppliedConfigAnnotation)
-	manifest.SetAnnotations(annotations)
-	modified, err := manifest.MarshalJSON()
-	if err != nil {
-		return nil, err
-	}
-	current, err := live.MarshalJSON()
-	if err != nil {
-		return nil, err
-	}
-	patch, err := jsonmergepatch.CreateThreeWayJSONMergePatch(original, modified, current,
-		mergepatch.RequireKeyUnchanged("apiVersion"), mergepatch.RequireKeyUnchanged("kind"), mergepatch.RequireMetadataKeyUnchanged("name"))
-	if err != nil {
-		return nil, fmt.Errorf("compare the manifest of %s %q with the stored object: %w", local.GetKind(), local.GetName(), err)
-	}
-	return patch, nil
 }
 
 // newUID is the prefix of the placeholder UID for an object that has not been stored yet.
@@ -334,30 +261,4 @@ func (a *applier) merged(local, stored *unstructured.Unstructured) (*unstructure
 		delete(after.Object, "status") // An autoscaler's default status would suggest that it has stopped working.
 	}
 	return after, nil
-}
-
-// merge patches the live object with the local manifest as kubectl apply would, and writes the result to into. The live
-// object's status is preserved.
-func merge(into, local, live *unstructured.Unstructured) error {
-	patch, err := clientSidePatch(local, live)
-	if err != nil {
-		return err
-	}
-	current, err := live.MarshalJSON()
-	if err != nil {
-		return err
-	}
-	merged, err := jsonpatch.MergePatch(current, patch)
-	if err != nil {
-		return fmt.Errorf("merge the manifest of %s %q into the stored object: %w", local.GetKind(), local.GetName(), err)
-	}
-	if err := into.UnmarshalJSON(merged); err != nil {
-		return err
-	}
-	if status, ok := live.Object["status"]; ok {
-		into.Object["status"] = status
-	} else {
-		delete(into.Object, "status")
-	}
-	return nil
 }
