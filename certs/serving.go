@@ -114,8 +114,8 @@ func (c *Certificates) ReadyCheck(address string) healthz.Checker {
 		case err != nil && err.Error() != last:
 			last = err.Error()
 			logger.Info("Not ready", "reason", last)
-		case err == nil && last != readiness:
-			last = readiness
+		case err == nil && last != readyResult:
+			last = readyResult
 			logger.Info("Ready")
 		}
 		return err
@@ -123,7 +123,7 @@ func (c *Certificates) ReadyCheck(address string) healthz.Checker {
 }
 
 // readyResult is what ReadyCheck remembers as its last result after a success, in place of an error message.
-const readiness = "ready"
+const readyResult = "ready"
 
 func (c *Certificates) ready(req *http.Request, address string) error {
 	current, err := c.serving.state(c.opts.Clock.Now())

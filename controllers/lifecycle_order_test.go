@@ -66,7 +66,7 @@ func (env *testEnv) recordWrites() *writeLog {
 	return d
 }
 
-func (d *writeLog) read(req *http.Request) (entry, error) {
+func (l *writeLog) read(req *http.Request) (entry, error) {
 	e := entry{method: req.Method, path: req.URL.Path}
 	if req.Method == http.MethodDelete || req.Body == nil {
 		return e, nil
@@ -76,22 +76,22 @@ func (d *writeLog) read(req *http.Request) (entry, error) {
 		return e, err
 	}
 	req.Body = io.NopCloser(bytes.NewReader(body))
-	if e.object, _, err = d.codecs.UniversalDeserializer().Decode(body, nil, nil); err != nil {
+	if e.object, _, err = l.codecs.UniversalDeserializer().Decode(body, nil, nil); err != nil {
 		return e, fmt.Errorf("decode the object of %s %s: %w", req.Method, req.URL.Path, err)
 	}
 	return e, nil
 }
 
-func (d *writeLog) add(e entry) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.entries = append(d.entries, e)
+func (l *writeLog) add(e entry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.entries = append(l.entries, e)
 }
 
-func (d *writeLog) all() []entry {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return slices.Clone(d.entries)
+func (l *writeLog) all() []entry {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Clone(l.entries)
 }
 
 // recordsRemoval reports whether a status records the removal of a Pod.

@@ -37,21 +37,21 @@ const modelServingController = "modelserving"
 // failures, the pacing of reconciles, which ServingGroups are healthy and unchanged, the mutations made by admission,
 // the writes that the cache does not show yet, and the role replicas that it recently reported as running.
 type ModelServingReconciler struct {
-	client   client.Client
-	gather   *gather.ModelServings
-	reserved reservations
-	writer   *apply.Writer
-	clock    clock.PassiveClock
-	failures workqueue.TypedRateLimiter[reconcile.Request]
-	own      *ownWrites
-	pace     *pace
-	memos    *memos
-	admitted *foreignmutations.Tracker
-	memory   managermemory.Limit
-	reported *cache.Expiring
+	client    client.Client
+	gather    *gather.ModelServings
+	reserved  reservations
+	writer    *apply.Writer
+	clock     clock.PassiveClock
+	failures  workqueue.TypedRateLimiter[reconcile.Request]
+	own       *ownWrites
+	pace      *pacer
+	memos     *memos
+	mutations *foreignmutations.Tracker
+	memory    managermemory.Limit
+	reported  *cache.Expiring
 	// useRevisionHashes is a copy of Options.RevisionHashes. If it is true, the status reports revision hashes instead
 	// of names.
-	hashes bool
+	useRevisionHashes bool
 }
 
 // While the cache does not show the manager's own writes, a reconcile is retried after cacheRetry or on the next event.
@@ -113,11 +113,11 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 		return r.waitForCache(ctx, snapshot, pending)
 	}
 	r.reserved.addTo(snapshot)
-	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
+	now, undone := r.clock.Now(), undoAdmission(r.mutations, &snapshot.Route)
 	planStart := time.Now()
 	p := r.compute(ctx, snapshot, now)
 	r.gather.Moves.Planned(ms, snapshot.Pods, &p.Status)
-	r.pace.passed(req.NamespacedName, len(snapshot.Pods))
+	r.pace.recordReconcile(req.NamespacedName, len(snapshot.Pods))
 	metrics.ObservePlan(modelServingController, time.Since(planStart))
 
 	observed, wroteFirst := ms, false
@@ -132,7 +132,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 		Outdated: func() bool { return r.isOutdated(ctx, ms) },
 	})
 	r.own.record(ms, result.Written)
-	if learned := !undone && undoAdmission(r.admitted, &snapshot.Route); result.Outdated || learned {
+	if learned := !undone && undoAdmission(r.mutations, &snapshot.Route); result.Outdated || learned {
 		if wroteFirst {
 			r.emit(ctx, ms, p.Events)
 		}
@@ -205,7 +205,7 @@ func (r *ModelServingReconciler) isOutdated(ctx context.Context, ms *workloadv1a
 // asStored returns a planned status as it should be stored. If Options.RevisionHashes is set, the revision names are
 // replaced by their hashes.
 func (r *ModelServingReconciler) asStored(ms *workloadv1alpha1.ModelServing, status workloadv1alpha1.ModelServingStatus) workloadv1alpha1.ModelServingStatus {
-	if r.hashes {
+	if r.useRevisionHashes {
 		status.CurrentRevision = names.RevisionHash(ms.Name, status.CurrentRevision)
 		status.UpdateRevision = names.RevisionHash(ms.Name, status.UpdateRevision)
 	}

@@ -61,9 +61,9 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 	}
 	plans := &memos{off: len(opts.Namespaces) > 0}
 	r := &ModelServingReconciler{
-		admitted: policies,
-		reserved: gangScheduler.reservations,
-		client:   mgr.GetClient(),
+		mutations: policies,
+		reserved:  gangScheduler.reservations,
+		client:    mgr.GetClient(),
 		gather: &gather.ModelServings{
 			Cache:     mgr.GetCache(),
 			Live:      newLiveReader(mgr.GetAPIReader()),
@@ -75,19 +75,19 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 			Downloads: downloads,
 		},
 		writer: &apply.Writer{
-			Client:   admittedClient{mgr.GetClient(), policies},
+			Client:   mutationAwareClient{mgr.GetClient(), policies},
 			Live:     mgr.GetAPIReader(),
 			Recorder: mgr.GetEventRecorder(recorderName),
 			Parallel: opts.ParallelWrites,
 		},
-		clock:    opts.Clock,
-		failures: opts.backoff(),
-		own:      newOwnWrites(),
-		pace:     &pace{},
-		memos:    plans,
-		memory:   managermemory.Limit(opts.MemoryLimit),
-		reported: utilcache.NewExpiring(),
-		hashes:   opts.RevisionHashes,
+		clock:             opts.Clock,
+		failures:          opts.backoff(),
+		own:               newOwnWrites(),
+		pace:              &pacer{},
+		memos:             plans,
+		memory:            managermemory.Limit(opts.MemoryLimit),
+		reported:          utilcache.NewExpiring(),
+		useRevisionHashes: opts.RevisionHashes,
 	}
 	if opts.InjectPods {
 		r.writer.InjectPods()
@@ -156,13 +156,13 @@ func onEvent(enqueue func(context.Context, client.Object, workqueue.TypedRateLim
 // enqueueOwner returns a handler that enqueues the ModelServing that controls an object or may adopt it. It matches by
 // name, so objects of a deleted ModelServing trigger its successor of the same name, which is waiting for their names
 // to become free.
-func enqueueOwner(pace *pace) handler.EventHandler {
+func enqueueOwner(pace *pacer) handler.EventHandler {
 	return onEvent(func(_ context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		addOwner(q, pace, obj)
 	})
 }
 
-func addOwner(q workqueue.TypedRateLimitingInterface[reconcile.Request], pace *pace, obj client.Object) {
+func addOwner(q workqueue.TypedRateLimitingInterface[reconcile.Request], pace *pacer, obj client.Object) {
 	name := obj.GetLabels()[names.LabelModelServing]
 	if ref := gather.Owner(obj); ref != nil {
 		name = ref.Name
@@ -176,7 +176,7 @@ func addOwner(q workqueue.TypedRateLimitingInterface[reconcile.Request], pace *p
 // enqueueOwnerOfGang returns a handler that enqueues the ModelServing to which a gang (a PodGroup or Kueue Workload)
 // belongs. A gang that the scheduler has just created is owned only by its Pods, so its ModelServing is found through a
 // Pod.
-func enqueueOwnerOfGang(pods client.Reader, pace *pace) handler.EventHandler {
+func enqueueOwnerOfGang(pods client.Reader, pace *pacer) handler.EventHandler {
 	return onEvent(func(ctx context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		addOwner(q, pace, obj)
 		if obj.GetLabels()[names.LabelModelServing] != "" {
@@ -208,7 +208,7 @@ func enqueueOwnersOn(reader client.Reader) handler.EventHandler {
 		}
 		for i := range pods.Items {
 			if ref := gather.Owner(&pods.Items[i]); ref != nil {
-				q.AddAfter(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: pods.Items[i].Namespace, Name: ref.Name}}, settle)
+				q.AddAfter(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: pods.Items[i].Namespace, Name: ref.Name}}, settleDelay)
 			}
 		}
 	})

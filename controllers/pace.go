@@ -17,7 +17,7 @@ import (
 const (
 	// settleDelay is the minimum delay between a change to an owned object and the resulting reconcile. The Pods of a
 	// ServingGroup become Ready one after another, and the delay lets one reconcile handle all of them.
-	settle = 50 * time.Millisecond
+	settleDelay = 50 * time.Millisecond
 	// A reconcile takes time for each Pod, so the reconciles of a large model are spaced out by pausePerPod for each
 	// Pod, up to maxPause.
 	pausePerPod = time.Millisecond
@@ -26,38 +26,38 @@ const (
 
 // pacer reduces the number of reconciles, by batching changes to owned objects and by ignoring some of the manager's
 // own status updates. Losing its state only causes an extra reconcile.
-type pace struct {
+type pacer struct {
 	// next maps each ModelServing to the earliest time at which a change to an owned object may trigger a reconcile.
 	next sync.Map
 	// expectedUpdates maps a ModelServing to the resourceVersion that the manager is replacing with a status update
 	// that does not need another reconcile.
-	reported sync.Map
+	expectedUpdates sync.Map
 }
 
-func (p *pace) passed(key types.NamespacedName, pods int) {
+func (p *pacer) recordReconcile(key types.NamespacedName, pods int) {
 	p.next.Store(key, time.Now().Add(min(time.Duration(pods)*pausePerPod, maxPause)))
 }
 
 // delay returns how long to wait before reconciling a ModelServing after one of its objects has changed. The first
 // change after a quiet period waits only for settleDelay.
-func (p *pace) delay(key types.NamespacedName) time.Duration {
+func (p *pacer) delay(key types.NamespacedName) time.Duration {
 	if next, ok := p.next.Load(key); ok {
-		return max(settle, time.Until(next.(time.Time)))
+		return max(settleDelay, time.Until(next.(time.Time)))
 	}
-	return settle
+	return settleDelay
 }
 
-func (p *pace) forget(key types.NamespacedName) {
+func (p *pacer) forget(key types.NamespacedName) {
 	p.next.Delete(key)
-	p.reported.Delete(key)
+	p.expectedUpdates.Delete(key)
 }
 
 // expectStatus must be called before the status of ms is updated. If the update changes only readiness information,
 // expectStatus arranges for predicate to drop the resulting event. If another client updates ms first, the status
 // update fails and the reconcile is retried.
-func (p *pace) expectStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.ModelServingStatus) {
+func (p *pacer) expectStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.ModelServingStatus) {
 	if equality.Semantic.DeepEqual(withoutReadiness(&ms.Status), withoutReadiness(status)) && !equality.Semantic.DeepEqual(&ms.Status, status) {
-		p.reported.Store(client.ObjectKeyFromObject(ms), ms.ResourceVersion)
+		p.expectedUpdates.Store(client.ObjectKeyFromObject(ms), ms.ResourceVersion)
 	}
 }
 
@@ -81,10 +81,10 @@ func withoutReadiness(st *workloadv1alpha1.ModelServingStatus) *workloadv1alpha1
 }
 
 // predicate returns a predicate that drops the events for the status updates that expectStatus announced.
-func (p *pace) predicate() predicate.Predicate {
+func (p *pacer) predicate() predicate.Predicate {
 	return onUpdate(func(before, after *workloadv1alpha1.ModelServing) bool {
 		// After a watch is interrupted, one event can cover several updates, so check that nothing else has changed.
-		return !p.reported.CompareAndDelete(client.ObjectKeyFromObject(after), before.ResourceVersion) ||
+		return !p.expectedUpdates.CompareAndDelete(client.ObjectKeyFromObject(after), before.ResourceVersion) ||
 			before.Generation != after.Generation || metaChanged(before, after) ||
 			!equality.Semantic.DeepEqual(withoutReadiness(&before.Status), withoutReadiness(&after.Status))
 	})

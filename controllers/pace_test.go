@@ -13,9 +13,9 @@ import (
 
 func TestPauseGrowsWithTheModel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p, key := &pace{}, types.NamespacedName{Name: "llm"}
-		for pods, want := range map[int]time.Duration{10: settle, 500: 500 * time.Millisecond, 10000: time.Second} {
-			if p.passed(key, pods); p.delay(key) != want {
+		p, key := &pacer{}, types.NamespacedName{Name: "llm"}
+		for pods, want := range map[int]time.Duration{10: settleDelay, 500: 500 * time.Millisecond, 10000: time.Second} {
+			if p.recordReconcile(key, pods); p.delay(key) != want {
 				t.Errorf("%d Pods: delay %s, want %s", pods, p.delay(key), want)
 			}
 		}
@@ -33,7 +33,7 @@ func TestOnlyOwnReportsOfReadinessNeedNoPass(t *testing.T) {
 		"a decision":     {func(ms *model) { ms.Status.SurgeReplicas++ }, true, true},
 		"a new spec":     {func(ms *model) { ms.Generation++ }, true, true},
 	} {
-		p, before, after := &pace{}, &model{}, &model{}
+		p, before, after := &pacer{}, &model{}, &model{}
 		before.ResourceVersion, after.ResourceVersion, after.Status.AvailableReplicas = "1", "2", 1
 		if tc.also(after); tc.own {
 			p.expectStatus(before, &after.Status)

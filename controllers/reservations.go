@@ -102,7 +102,7 @@ func (r reservations) list() (all []volcano.Reservation) {
 
 // queueCheckInterval is how often a VLLMService with waiting Pods is reconciled to reread its Volcano queue. Changes to
 // the queue do not trigger a reconcile.
-const queueCheck = 10 * time.Second
+const queueCheckInterval = 10 * time.Second
 
 // explainPods replaces the waiting Pods in a VLLMService's snapshot with copies that explain why Volcano has not
 // admitted them to their queue. It returns the delay until the next check, or 0 if no Pod is waiting.
@@ -127,5 +127,5 @@ func (s *schedulerObjects) explainPods(ctx context.Context, snapshot *vllm.Snaps
 			snapshot.Pods[i] = scheduler.ExplainPod(pod, pg)
 		}
 	}
-	return queueCheck, nil
+	return queueCheckInterval, nil
 }

@@ -70,7 +70,7 @@ func (r *RoleScalingReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	}
 	retry := false
 	for _, d := range rolescaling.Compute(ms, all) {
-		rejected, err := r.carryOut(ctx, ms, d)
+		rejected, err := r.applyDecision(ctx, ms, d)
 		if err != nil && !apierrors.IsConflict(err) {
 			return ctrl.Result{}, client.IgnoreNotFound(err)
 		}
@@ -86,7 +86,7 @@ func (r *RoleScalingReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 // applyDecision performs the writes for one RoleScalingAdapter: it initializes the adapter's replicas and scales the
 // role if needed, and then updates the adapter's status. rejected is true if the API server did not accept the role's
 // new replica count.
-func (r *RoleScalingReconciler) carryOut(ctx context.Context, ms *workloadv1alpha1.ModelServing, d rolescaling.Decision) (rejected bool, err error) {
+func (r *RoleScalingReconciler) applyDecision(ctx context.Context, ms *workloadv1alpha1.ModelServing, d rolescaling.Decision) (rejected bool, err error) {
 	adapter := d.Adapter
 	if d.Initial != nil {
 		before := adapter.DeepCopy()

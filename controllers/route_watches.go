@@ -67,16 +67,16 @@ func newRoutes(ctx context.Context, mgr ctrl.Manager, opts Options, caps *Capabi
 }
 
 // routedKind describes one of the two kinds that have a gatewayRef: ModelServing or VLLMService.
-type routed struct {
+type routedKind struct {
 	object client.Object
 	list   func() client.ObjectList
 }
 
 var (
-	routedModelServings = routed{
+	routedModelServings = routedKind{
 		&workloadv1alpha1.ModelServing{}, func() client.ObjectList { return &workloadv1alpha1.ModelServingList{} },
 	}
-	routedVLLMServices = routed{
+	routedVLLMServices = routedKind{
 		&aiinfrav1alpha1.VLLMService{}, func() client.ObjectList { return &aiinfrav1alpha1.VLLMServiceList{} },
 	}
 )
@@ -84,11 +84,11 @@ var (
 // watch adds watches to b, which builds the controller for kind. They cover Namespace labels, other models that claim
 // the same hostnames, and the installation or removal of the Gateway API. Unlike the watches in watchLater, they work
 // in every cluster.
-func (r *routes) watch(b *builder.Builder, kind routed) *builder.Builder {
+func (r *routes) watch(b *builder.Builder, kind routedKind) *builder.Builder {
 	b = b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(r.forNamespace(kind)),
 		builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.caps.Changes(r.enqueueRouted(kind), Gateways, HTTPRoutes))
-	for _, claimant := range []routed{routedModelServings, routedVLLMServices} {
+	for _, claimant := range []routedKind{routedModelServings, routedVLLMServices} {
 		b = b.Watches(claimant.object, r.enqueueClaimants(kind)) // Status updates matter too, because the status records part of a model's hostname claim.
 	}
 	return b
@@ -96,7 +96,7 @@ func (r *routes) watch(b *builder.Builder, kind routed) *builder.Builder {
 
 // watchLater arranges for c, the controller for kind, to watch Gateways, GatewayClasses and HTTPRoutes as soon as the
 // cluster serves them.
-func (r *routes) watchLater(c controller.Controller, kind routed) {
+func (r *routes) watchLater(c controller.Controller, kind routedKind) {
 	r.caps.OnServed(Gateways, func(context.Context) error {
 		if err := c.Watch(source.Kind[client.Object](r.cache, &gatewayv1.Gateway{},
 			handler.EnqueueRequestsFromMapFunc(r.forGateway(kind)))); err != nil {
@@ -118,7 +118,7 @@ func (r *routes) watchLater(c controller.Controller, kind routed) {
 }
 
 // find lists the objects of kind that match opts and for which keep returns true.
-func (r *routes) find(ctx context.Context, kind routed, keep func(client.Object) bool, opts ...client.ListOption) []client.Object {
+func (r *routes) find(ctx context.Context, kind routedKind, keep func(client.Object) bool, opts ...client.ListOption) []client.Object {
 	list := kind.list()
 	if err := r.cache.List(ctx, list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
 		// Listing from the cache fails only if an index is not registered.
@@ -154,14 +154,14 @@ func requests(objects []client.Object) []reconcile.Request {
 
 func hasRef(obj client.Object) bool { return gather.Ref(obj) != nil }
 
-func (r *routes) forGateway(kind routed) handler.MapFunc {
+func (r *routes) forGateway(kind routedKind) handler.MapFunc {
 	return func(ctx context.Context, obj client.Object) []reconcile.Request {
 		key := gather.GatewayKey(obj.GetNamespace(), obj.GetName())
 		return requests(r.find(ctx, kind, nil, client.MatchingFields{gather.IndexGateway: key}))
 	}
 }
 
-func (r *routes) forGatewayClass(kind routed) handler.MapFunc {
+func (r *routes) forGatewayClass(kind routedKind) handler.MapFunc {
 	return func(ctx context.Context, obj client.Object) []reconcile.Request {
 		var gateways gatewayv1.GatewayList
 		if err := r.cache.List(ctx, &gateways, client.UnsafeDisableDeepCopy); err != nil {
@@ -181,13 +181,13 @@ func (r *routes) forGatewayClass(kind routed) handler.MapFunc {
 // forNamespace returns a function that maps a Namespace to its models that have a gatewayRef, and to the models
 // elsewhere that claim the same hostnames. The Namespace's labels determine whether hostname claims from it count. Only
 // models of the given kind are returned.
-func (r *routes) forNamespace(kind routed) handler.MapFunc {
+func (r *routes) forNamespace(kind routedKind) handler.MapFunc {
 	return func(ctx context.Context, obj client.Object) []reconcile.Request {
 		if !r.Watched(obj.GetName()) {
 			return nil
 		}
 		var all []reconcile.Request
-		for _, claimant := range []routed{routedModelServings, routedVLLMServices} {
+		for _, claimant := range []routedKind{routedModelServings, routedVLLMServices} {
 			for _, inside := range r.find(ctx, claimant, hasRef, client.InNamespace(obj.GetName())) {
 				all = append(all, r.claimants(ctx, kind, inside)...)
 			}
@@ -198,7 +198,7 @@ func (r *routes) forNamespace(kind routed) handler.MapFunc {
 
 // claimants returns requests for the models of the given kind whose hostnames overlap with obj's hostname on the same
 // listener. That includes obj itself, if it is of that kind.
-func (r *routes) claimants(ctx context.Context, kind routed, obj client.Object) []reconcile.Request {
+func (r *routes) claimants(ctx context.Context, kind routedKind, obj client.Object) []reconcile.Request {
 	ref := gather.Ref(obj)
 	if ref == nil {
 		return nil
@@ -213,7 +213,7 @@ func (r *routes) claimants(ctx context.Context, kind routed, obj client.Object) 
 
 // enqueueClaimants returns a handler that enqueues the models of the given kind when another model adds, changes or
 // drops a claim to their hostname.
-func (r *routes) enqueueClaimants(kind routed) handler.EventHandler {
+func (r *routes) enqueueClaimants(kind routedKind) handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	enqueue := func(ctx context.Context, q queue, obj client.Object) {
 		self := types.NamespacedName{}
@@ -249,7 +249,7 @@ func claimOf(obj client.Object) *route.Claim {
 }
 
 // enqueueRouted returns a handler that enqueues all models of the given kind that have a gatewayRef.
-func (r *routes) enqueueRouted(kind routed) handler.EventHandler {
+func (r *routes) enqueueRouted(kind routedKind) handler.EventHandler {
 	return handler.Funcs{
 		GenericFunc: func(ctx context.Context, _ event.GenericEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 			for _, req := range requests(r.find(ctx, kind, hasRef)) {

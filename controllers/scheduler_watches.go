@@ -69,7 +69,7 @@ func (s *schedulerObjects) changes(r *ModelServingReconciler) source.Func {
 					r.failures.Forget(request)
 				}
 				if all || !meta.IsStatusConditionTrue(list.Items[i].Status.Conditions, workloadv1alpha1.ConditionReady) {
-					q.AddAfter(request, settle)
+					q.AddAfter(request, settleDelay)
 				}
 			}
 		}

@@ -31,7 +31,7 @@ type schemaChange struct {
 // setupSchemaChanges registers a controller that makes Gangway write its objects again after their CRD is upgraded. A
 // field that the old CRD pruned looks like a field that an admission policy removes, so it would otherwise never be
 // sent again.
-func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, memory *foreignmutations.Tracker) error {
+func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabilities, mutations *foreignmutations.Tracker) error {
 	enqueue := func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[schemaChange]) {
 		change := schemaChange{Capability(e.ObjectNew.GetName()), e.ObjectNew.GetGeneration()}
 		if writtenKinds[change.of] != "" && change.generation != e.ObjectOld.GetGeneration() {
@@ -39,7 +39,7 @@ func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabiliti
 		}
 	}
 	writeAgain := func(_ context.Context, change schemaChange) (ctrl.Result, error) {
-		memory.Forget(writtenKinds[change.of])
+		mutations.Forget(writtenKinds[change.of])
 		capabilities.notify(change.of)
 		return ctrl.Result{}, nil
 	}

@@ -44,13 +44,13 @@ const vllmServiceController = "vllmservice"
 // VLLMServiceReconciler reconciles VLLMServices. The only state that it keeps between reconciles is the backoff after
 // failures and the mutations made by admission.
 type VLLMServiceReconciler struct {
-	client   client.Client
-	gather   *gather.VLLMServices
-	volcano  *schedulerObjects
-	writer   *apply.Writer
-	admitted *foreignmutations.Tracker
-	clock    clock.PassiveClock
-	failures workqueue.TypedRateLimiter[reconcile.Request]
+	client    client.Client
+	gather    *gather.VLLMServices
+	volcano   *schedulerObjects
+	writer    *apply.Writer
+	mutations *foreignmutations.Tracker
+	clock     clock.PassiveClock
+	failures  workqueue.TypedRateLimiter[reconcile.Request]
 
 	capabilities *Capabilities
 }
@@ -89,7 +89,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
+	now, undone := r.clock.Now(), undoAdmission(r.mutations, &snapshot.Route)
 	planStart := time.Now()
 	p := vllm.Compute(snapshot, now)
 	metrics.ObservePlan(vllmServiceController, time.Since(planStart))
@@ -98,7 +98,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	if ctx.Err() != nil {
 		return ctrl.Result{}, ctx.Err()
 	}
-	if !undone && undoAdmission(r.admitted, &snapshot.Route) {
+	if !undone && undoAdmission(r.mutations, &snapshot.Route) {
 		return ctrl.Result{RequeueAfter: cacheRetry}, nil // The planned status is outdated.
 	}
 	status, events := p.StatusAfter(snapshot, faults, now)
@@ -136,15 +136,15 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 		return err
 	}
 	r := &VLLMServiceReconciler{
-		admitted: policies,
-		volcano:  gangScheduler,
-		client:   mgr.GetClient(),
+		mutations: policies,
+		volcano:   gangScheduler,
+		client:    mgr.GetClient(),
 		gather: &gather.VLLMServices{
 			Cache: mgr.GetCache(), Live: newLiveReader(mgr.GetAPIReader()), Routes: routes.Routes, Pods: pods, Downloads: downloads,
 			Monitors: func(ctx context.Context) (bool, error) { return caps.Served(ctx, ServiceMonitors) },
 		},
 		writer: &apply.Writer{
-			Client: admittedClient{mgr.GetClient(), policies}, Live: mgr.GetAPIReader(),
+			Client: mutationAwareClient{mgr.GetClient(), policies}, Live: mgr.GetAPIReader(),
 			Recorder: mgr.GetEventRecorder(recorderName), Parallel: opts.ParallelWrites,
 		},
 		clock:    opts.Clock,
@@ -183,7 +183,7 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 }
 
 // forPVC returns a function that maps a PersistentVolumeClaim to the models of the given kind that use it.
-func forPVC(routes *routes, kind routed) handler.MapFunc {
+func forPVC(routes *routes, kind routedKind) handler.MapFunc {
 	return func(ctx context.Context, pvc client.Object) []reconcile.Request {
 		return requests(routes.find(ctx, kind, nil,
 			client.InNamespace(pvc.GetNamespace()), client.MatchingFields{gather.IndexPVC: pvc.GetName()}))

@@ -63,7 +63,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	}
 	targets := target.Decide(observed, strategy)
 	if targets.AwaitsLoadQuery() {
-		return askForSurvey(targets), nil
+		return askForLoadQuery(targets), nil
 	}
 	running := findRunning(targets) // This must run first, because an in-place update that starts below would hide these replicas.
 	outcome := arbiter.Decide(targets, propose.Forced, propose.Chosen)
@@ -100,7 +100,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 // askForLoadQuery returns a plan that asks the Gateway for the load of each server, so that a scale-down can choose
 // which replicas to remove. No Pod is created or deleted during the few seconds that this takes, because all budgets
 // depend on which replicas stay. A group that breaks in the meantime still stops receiving requests immediately.
-func askForSurvey(targets *target.Model) Plan {
+func askForLoadQuery(targets *target.Model) Plan {
 	unchanged := arbiter.Decide(targets, nil, nil)
 	p := Plan{Sequences: write.RequestLabels(unchanged), Status: *targets.Status.DeepCopy(), RequeueAfter: targets.LoadQuery.Wait}
 	if p.Status.LabelSelector == "" { // This is the model's first status, and an autoscaler fails if the status has no selector.

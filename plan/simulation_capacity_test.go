@@ -21,7 +21,7 @@ import (
 // independently of the planner's package plan/state.
 type capacity struct {
 	// complete is the number of role replicas whose Pods are all Ready, by group ordinal and role name.
-	whole map[int]map[string]int
+	complete map[int]map[string]int
 	// serving maps the ordinal of each serving group to the hash of its newest revision.
 	serving map[int]string
 	// entries are the entry Pods of the complete role replicas.
@@ -31,16 +31,16 @@ type capacity struct {
 // capacityOf computes the capacity that the given Pods provide. It leaves out a role replica if gone is true for one of
 // its Pods, or if one of its Pods is waiting for an in-place update.
 func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, gone func(*corev1.Pod) bool) capacity {
-	c := capacity{whole: map[int]map[string]int{}, serving: map[int]string{}}
+	c := capacity{complete: map[int]map[string]int{}, serving: map[int]string{}}
 	for g, replicas := range sim.byReplica(all) {
-		whole, present := map[string]int{}, map[string]bool{}
+		complete, present := map[string]int{}, map[string]bool{}
 		var layouts [][]workloadv1alpha1.Role
 		for _, r := range replicas {
 			present[r.role] = !byRole(&ms.Spec)
 			if !sim.available(r) || slices.ContainsFunc(r.pods, func(p *corev1.Pod) bool { return gone(p) || awaitsImages(&ms.Status, p) }) {
 				continue
 			}
-			whole[r.role]++
+			complete[r.role]++
 			c.entries = append(c.entries, r.pods[slices.IndexFunc(r.pods, isEntry)])
 			t, _ := sim.template(r.hash)
 			hashes := sim.roleHashes(ms)
@@ -51,15 +51,15 @@ func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*core
 				layouts = append(layouts, t.Roles)
 			}
 		}
-		c.whole[g] = whole
+		c.complete[g] = complete
 		isDecode := func(p *corev1.Pod) bool { return groupOf(p) == g && isFront(ms, p) }
-		canAnswer := func(p *corev1.Pod) bool { return isDecode(p) && !sim.lacksPartner(ms, p, c.entries) }
-		if slices.ContainsFunc(c.entries, isDecode) && !slices.ContainsFunc(c.entries, canAnswer) {
+		canServe := func(p *corev1.Pod) bool { return isDecode(p) && !sim.lacksPartner(ms, p, c.entries) }
+		if slices.ContainsFunc(c.entries, isDecode) && !slices.ContainsFunc(c.entries, canServe) {
 			continue
 		}
 		for _, roles := range layouts {
 			if !slices.ContainsFunc(roles, func(r workloadv1alpha1.Role) bool {
-				return whole[r.Name] == 0 && sim.isNeeded(ms, r.Name) && (present[r.Name] || ptr.Deref(r.Replicas, 1) > 0)
+				return complete[r.Name] == 0 && sim.isNeeded(ms, r.Name) && (present[r.Name] || ptr.Deref(r.Replicas, 1) > 0)
 			}) {
 				c.serving[g] = sim.newest(replicas)
 			}

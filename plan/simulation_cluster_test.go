@@ -67,7 +67,7 @@ import (
 type simulation struct {
 	// swapState is the model swapping state that the Gateway's control plane reports. It is the argument of the last
 	// "turn" step, or "" if there was none.
-	turn string
+	swapState string
 
 	now    time.Time
 	stores map[kind]*store
@@ -99,7 +99,7 @@ type simulation struct {
 	controller gatewayv1.GatewayController
 	httpRoute  *gatewayv1.HTTPRoute
 	// wasRouted is true for the Pods whose served model name has appeared in the HTTPRoute.
-	routedSince map[types.UID]bool
+	wasRouted map[types.UID]bool
 	// mostScheduled is the highest number of scheduled role replicas so far, keyed by "group/role".
 	mostScheduled map[string]int32
 	// specHashes caches the role template hashes of each spec, keyed by "UID/generation".
@@ -107,7 +107,7 @@ type simulation struct {
 
 	lastUID, lastVersion int
 	failures             failures
-	releases             releases
+	versionHistory       versionHistory
 	// hasBeenReady contains the UIDs of the Pods that have ever been Ready.
 	hasBeenReady map[types.UID]bool
 	// quota is the maximum number of Pods that the API server accepts, or 0 for no limit.
@@ -154,12 +154,12 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 		sickPods:        map[types.UID]bool{},
 		probeFailures:   map[types.UID]time.Time{},
 		lastRequest:     map[types.UID]time.Time{},
-		routedSince:     map[types.UID]bool{},
+		wasRouted:       map[types.UID]bool{},
 		mostScheduled:   map[string]int32{},
 		specHashes:      map[string]map[string]string{},
 		limitsChangedIn: map[string]int64{},
 		failures:        newFailures(),
-		releases:        releases{map[string]bool{}, map[string]bool{}, map[string]string{}},
+		versionHistory:  versionHistory{map[string]bool{}, map[string]bool{}, map[string]string{}},
 		hasBeenReady:    map[types.UID]bool{},
 		roleReplicas:    map[string]int{},
 		templates:       map[string]decodedRevision{},

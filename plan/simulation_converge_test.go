@@ -45,7 +45,7 @@ func (sim *simulation) checkConverged() {
 		sim.checkKueueAtRest()
 	}
 	sim.checkPods(ms, update)
-	sim.checkShares(&pass{snapshot: s, plan: p})
+	sim.checkPercentagePartitions(&pass{snapshot: s, plan: p})
 	sim.checkConvergedStatus(ms, update)
 	sim.checkHistory(ms, update)
 }
@@ -56,10 +56,10 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		sim.violate("%v", err)
 		return
 	}
-	standing := sim.podsByReplica()
+	existing := sim.podsByReplica()
 	replicas, partition, _ := budget(&ms.Spec)
-	groups := slices.Sorted(maps.Keys(standing))
-	if len(groups) > replicas || (len(groups) < replicas && podsWanted(&ms.Spec) > 0) {
+	groups := slices.Sorted(maps.Keys(existing))
+	if len(groups) > replicas || (len(groups) < replicas && roleReplicasPerGroup(&ms.Spec) > 0) {
 		sim.violate("after convergence, %d groups are wanted, but %v exist", replicas, groups)
 	}
 	paused := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Paused
@@ -73,7 +73,7 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		}
 	}
 	for _, g := range groups {
-		hash := sim.newest(standing[g])
+		hash := sim.newest(existing[g])
 		t, ok := sim.template(hash)
 		if !ok {
 			sim.violate("after convergence, group %d is of revision %s, which does not exist", g, hash)
@@ -84,7 +84,7 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 			roles = target
 		}
 		wanted, got := wantedReplicas(ms, roles), map[string]int{}
-		for id, r := range standing[g] {
+		for id, r := range existing[g] {
 			sim.checkLabels(r.pods)
 			got[r.role]++
 			sim.checkReplica(g, id, r, wantedServices)
@@ -207,7 +207,7 @@ func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *co
 		return
 	}
 	if !byRole(&ms.Spec) {
-		if got := originalLabel(p, names.LabelRevision); sim.groupPosition(p) >= partition && !isShare(groupPartition(&ms.Spec)) && got != update.Labels[names.LabelRevision] {
+		if got := originalLabel(p, names.LabelRevision); sim.groupPosition(p) >= partition && !isPercentage(groupPartition(&ms.Spec)) && got != update.Labels[names.LabelRevision] {
 			sim.violate("after convergence, Pod %s at or above the partition %d is of revision %s, not %s", p.Name, partition, got, update.Name)
 		}
 		return
@@ -215,7 +215,7 @@ func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *co
 	role := originalLabel(p, names.LabelRole)
 	for i := range ms.Spec.Template.Roles {
 		r := &ms.Spec.Template.Roles[i]
-		if r.Name != role || isShare(r.Partition) || sim.replicaPosition(p) < protectedOrdinals(r.Partition) {
+		if r.Name != role || isPercentage(r.Partition) || sim.replicaPosition(p) < protectedOrdinals(r.Partition) {
 			continue
 		}
 		if got, want := originalLabel(p, names.LabelRoleTemplateHash), target.RoleHashes[role]; got != want {

@@ -67,7 +67,7 @@ var (
 	exceptEmptyVersion      = invariantexceptions.New("spread: the group would have no Pods on an earlier revision")
 	exceptHeldPair          = invariantexceptions.New("spread: the rollout is held, but all of the replica's partners already have the new weights")
 	exceptComesBack         = invariantexceptions.New("spread: the unit already had the version")
-	exceptStandIn           = invariantexceptions.New("spread: the unit is a replacement replica, and has the version of its original")
+	exceptReplacement       = invariantexceptions.New("spread: the unit is a replacement replica, and has the version of its original")
 	exceptRoleHasNoNodes    = invariantexceptions.New("spread: no replica of the role has a node")
 	exceptPendingInDownRole = invariantexceptions.New("spread: the role is down, and only replicas that cannot be scheduled exceed the limit")
 	exceptFallbackLost      = invariantexceptions.New("spread: another client has deleted the revisions that serve")
@@ -96,7 +96,7 @@ var (
 
 // These are the exceptions to the checks that run when the cluster is at rest (nothing changes any more).
 var (
-	exceptSurveyPending     = invariantexceptions.New("at rest: the status counts wait for a scale-down to choose its units")
+	exceptLoadQueryPending  = invariantexceptions.New("at rest: the status counts wait for a scale-down to choose its units")
 	exceptColdStart         = invariantexceptions.New("at rest: no group serves, and the Gateway buffers requests instead of sending them to a new Pod")
 	exceptRoleSurge         = invariantexceptions.New("at rest: an autoscaler misses a group whose first role has a surge")
 	exceptNameNeverRouted   = invariantexceptions.New("at rest: the HTTPRoute has never had the Pod's name")
@@ -179,7 +179,7 @@ func (sim *simulation) isOutsideBudget(p *pass, pod *corev1.Pod) bool {
 func (p *pass) recoversWith(pod *corev1.Pod, hasFailed func(*corev1.Pod) bool) bool {
 	recreatesGroups := p.snapshot.ModelServing.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup
 	return slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool {
-		return hasFailed(other) && (unitOf(other) == unitOf(pod) || recreatesGroups && groupOf(other) == groupOf(pod))
+		return hasFailed(other) && (replicaKeyOf(other) == replicaKeyOf(pod) || recreatesGroups && groupOf(other) == groupOf(pod))
 	})
 }
 
@@ -198,7 +198,7 @@ func (sim *simulation) hasVanishedPod(p *pass, group int) bool {
 		return false
 	}
 	for id, r := range record.replicas {
-		if r.failed && (seen[id] == nil || !sim.isWhole(seen[id])) {
+		if r.failed && (seen[id] == nil || !sim.hasAllPods(seen[id])) {
 			return true
 		}
 	}

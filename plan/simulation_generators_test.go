@@ -46,19 +46,19 @@ var generators = []generatorEntry{
 	{test: "TestSimulation", run: runCluster, oneIn: 1, shortOneIn: 10, perRound: 6},
 	{test: "TestModelsUnderLoad", run: runUnderLoad, oneIn: 10, shortOneIn: 50, perRound: 2},
 	{test: "TestSimulationWithWeights", run: runWithWeights, oneIn: 10, shortOneIn: 30, perRound: 1},
-	{test: "TestSimulationWithPlaces", run: runWithPlaces, oneIn: 20, shortOneIn: 60, perRound: 1},
+	{test: "TestSimulationWithPlaces", run: runWithWeightsLocations, oneIn: 20, shortOneIn: 60, perRound: 1},
 	{test: "TestSimulationWithOtherServers", run: runWithOtherServers, oneIn: 10, shortOneIn: 50, perRound: 1},
 	{test: "TestSimulationWithFailingVersions", run: runWithFailingVersions, oneIn: 20, shortOneIn: 100, perRound: 2},
 	{test: "TestSimulationWithSuspectPods", run: runWithSuspectPods, oneIn: 20, shortOneIn: 100, perRound: 2},
 	{test: "TestWithholding", run: runWithholding, oneIn: 10, shortOneIn: 100, perRound: 2},
-	{test: "TestDepartures", run: runDepartures, oneIn: 40, shortOneIn: 200, perRound: 2},
+	{test: "TestDepartures", run: runNodeDisruptions, oneIn: 40, shortOneIn: 200, perRound: 2},
 	{test: "TestStandbyInPairs", run: runStandbyInPairs, oneIn: 40, shortOneIn: 200, perRound: 1},
 	{
 		test: "TestStandbyReleases", run: runStandbyReleases, oneIn: 40, shortOneIn: 200, perRound: 2,
 		covers: map[string]uint64{releasesStandby: 30},
 	},
 	{
-		test: "TestStandIns", run: runStandIns, oneIn: 25, shortOneIn: 125, perRound: 1, covers: map[string]uint64{endsWithStandIn: 33},
+		test: "TestStandIns", run: runReplacements, oneIn: 25, shortOneIn: 125, perRound: 1, covers: map[string]uint64{endsWithReplacement: 33},
 		// In these seeds, an eviction coincides with an uncordon or a rollout step, or a Pod is already stuck when it
 		// is first seen.
 		regressions: []uint64{310, 646, 717, 833, 853},

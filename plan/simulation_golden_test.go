@@ -76,27 +76,27 @@ func recordRun(script []string) string {
 }
 
 // recordRound logs the writes since its last call, and the state of the groups if that has changed.
-func (t *recorder) recordRound() {
-	picture := t.describeGroups()
-	if len(t.written) == 0 && picture == t.groupState {
+func (r *recorder) recordRound() {
+	picture := r.describeGroups()
+	if len(r.written) == 0 && picture == r.groupState {
 		return
 	}
-	at := strings.TrimSpace(fmt.Sprintf("t+%s", t.sim.now.Sub(t.startedAt).Truncate(time.Second)))
-	for _, line := range t.summary() {
-		fmt.Fprintf(t, "%-10s%s\n", at, line)
+	at := strings.TrimSpace(fmt.Sprintf("t+%s", r.sim.now.Sub(r.startedAt).Truncate(time.Second)))
+	for _, line := range r.summary() {
+		fmt.Fprintf(r, "%-10s%s\n", at, line)
 		at = ""
 	}
-	if picture != t.groupState {
-		fmt.Fprintf(t, "%-10s= %s\n", at, picture)
+	if picture != r.groupState {
+		fmt.Fprintf(r, "%-10s= %s\n", at, picture)
 	}
-	t.written, t.groupState = nil, picture
+	r.written, r.groupState = nil, picture
 }
 
 // summary returns one log line for each combination of verb, kind and reason among the recorded writes.
-func (t *recorder) summary() []string {
+func (r *recorder) summary() []string {
 	byTitle := map[string][]string{}
 	var order []string
-	for _, a := range t.written {
+	for _, a := range r.written {
 		title := fmt.Sprintf("%s %s", a.Verb, shortKind(a.Object))
 		if a.Reason != "" {
 			title = fmt.Sprintf("%s (%s)", title, a.Reason)
@@ -104,7 +104,7 @@ func (t *recorder) summary() []string {
 		if byTitle[title] == nil {
 			order = append(order, title)
 		}
-		byTitle[title] = append(byTitle[title], t.name(a))
+		byTitle[title] = append(byTitle[title], r.name(a))
 	}
 	var lines []string
 	for _, title := range order {
@@ -113,28 +113,28 @@ func (t *recorder) summary() []string {
 	return lines
 }
 
-func (t *recorder) name(a action.Action) string {
+func (r *recorder) name(a action.Action) string {
 	if kindOf(a.Object) == revisions {
-		return t.version(a.Object.GetLabels()[names.LabelRevision])
+		return r.version(a.Object.GetLabels()[names.LabelRevision])
 	}
 	return a.Object.GetName()
 }
 
 // version returns a short name (v1, v2, ...) for a revision hash. Revisions are numbered in order of appearance.
-func (t *recorder) version(hash string) string {
-	if t.versions[hash] == "" {
-		t.versions[hash] = fmt.Sprintf("v%d", len(t.versions)+1)
+func (r *recorder) version(hash string) string {
+	if r.versions[hash] == "" {
+		r.versions[hash] = fmt.Sprintf("v%d", len(r.versions)+1)
 	}
-	return t.versions[hash]
+	return r.versions[hash]
 }
 
 // describeGroups lists the groups with their revisions and the number of Ready, existing and terminating
 // Pods.
-func (t *recorder) describeGroups() string {
+func (r *recorder) describeGroups() string {
 	type count struct{ all, ready, terminating int }
 	counts := map[string]map[string]*count{}
-	for _, p := range t.sim.ownedPods() {
-		g, v := originalLabel(p, names.LabelGroup), t.version(originalLabel(p, names.LabelRevision))
+	for _, p := range r.sim.ownedPods() {
+		g, v := originalLabel(p, names.LabelGroup), r.version(originalLabel(p, names.LabelRevision))
 		if counts[g] == nil {
 			counts[g] = map[string]*count{}
 		}

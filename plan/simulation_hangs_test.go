@@ -31,8 +31,8 @@ func (sim *simulation) hasFrozenEngine(all []*corev1.Pod, group int) bool {
 	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && groupOf(p) == group })
 }
 
-func (sim *simulation) isReplicaFrozen(all []*corev1.Pod, member *corev1.Pod) bool {
-	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && unitOf(p) == unitOf(member) })
+func (sim *simulation) isReplicaFrozen(all []*corev1.Pod, pod *corev1.Pod) bool {
+	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && replicaKeyOf(p) == replicaKeyOf(pod) })
 }
 
 // hungEngines returns the keys of the Pods that the proxy Pods report as hung. Proxy Pods only check the Pods to which

@@ -19,7 +19,7 @@ import (
 
 // reportFailingRevision carries out the step "contradict". The Gateway reports that only the new Pods of the revision
 // under analysis fail requests, with enough evidence to hold the rollout.
-func (sim *simulation) contradict() {
+func (sim *simulation) reportFailingRevision() {
 	// A drain is identified by the second in which it began. In reality, a drain, a hold and a new edit cannot all
 	// happen within one second, so advance the clock.
 	beganJustNow := func(p *corev1.Pod) bool {

@@ -100,11 +100,11 @@ func (sim *simulation) recordUpdates(p *pass) {
 		}
 		g := sim.groups[groupOf(pod)]
 		g.revision, g.revisionUnknown, g.wasUnavailable = hashOf(u.Revision), true, !p.availability[u.Group]
-		g.replicas[originalLabel(pod, names.LabelRoleID)].wasUnavailable = !p.availability[unitOf(pod)]
+		g.replicas[originalLabel(pod, names.LabelRoleID)].wasUnavailable = !p.availability[replicaKeyOf(pod)]
 		switch _, partition, _ := budget(&ms.Spec); {
 		case isPaused(&ms.Spec), !byRole(&ms.Spec) && groupOf(pod) < partition:
 			sim.violate("protected Pod %s is updated in place", pod.Name)
-		case byRole(&ms.Spec) && p.availability[unitOf(pod)]:
+		case byRole(&ms.Spec) && p.availability[replicaKeyOf(pod)]:
 			sim.checkPartition(p.newDecision("Rollout"), pod)
 			sim.checkRoleBudget(p.newDecision("Rollout"), pod)
 		}

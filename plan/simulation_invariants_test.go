@@ -83,7 +83,7 @@ func scaled(v *intstr.IntOrString, of int, up bool, def int) int {
 }
 
 // roleReplicasPerGroup returns how many role replicas the spec wants in each group, summed over all roles.
-func podsWanted(spec *workloadv1alpha1.ModelServingSpec) int {
+func roleReplicasPerGroup(spec *workloadv1alpha1.ModelServingSpec) int {
 	n := 0
 	for i := range spec.Template.Roles {
 		n += int(ptr.Deref(spec.Template.Roles[i].Replicas, 1))
@@ -246,7 +246,7 @@ func (sim *simulation) checkRolloutStep(d decision, pod *corev1.Pod, a action.Ac
 	sim.checkPartition(d, pod)
 	unit := originalLabel(pod, names.LabelGroup)
 	if byRole(d.spec) {
-		unit = unitOf(pod)
+		unit = replicaKeyOf(pod)
 	}
 	switch {
 	case exceptRepair.Applies(!a.IfUnchanged && sim.isRepair(d, pod)):
@@ -384,8 +384,8 @@ func isOverQuota(st *workloadv1alpha1.ModelServingStatus) bool {
 // checkCreatePod checks the manager's creation of a Pod against the state of the cluster just before the creation.
 func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	group, g := originalLabel(pod, names.LabelGroup), groupOf(pod)
-	if !slices.ContainsFunc(sim.ownedPods(), func(p *corev1.Pod) bool { return unitOf(p) == unitOf(pod) }) {
-		sim.failures.recreated[unitOf(pod)] = true
+	if !slices.ContainsFunc(sim.ownedPods(), func(p *corev1.Pod) bool { return replicaKeyOf(p) == replicaKeyOf(pod) }) {
+		sim.failures.recreated[replicaKeyOf(pod)] = true
 	}
 	spec := &sim.manager.pass.snapshot.ModelServing.Spec
 	if sim.gangWanted() && sim.manager.pass.snapshot.Gang.PodGroups {

@@ -61,7 +61,7 @@ func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
 	}
 	// A role replica stays in its Workload, or outside Kueue, until all of its Pods are replaced.
 	joinsOldPod := slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool {
-		return unitOf(other) == unitOf(pod) && other.Labels[kueueQueueLabel] == pod.Labels[kueueQueueLabel] && !isGated(other)
+		return replicaKeyOf(other) == replicaKeyOf(pod) && other.Labels[kueueQueueLabel] == pod.Labels[kueueQueueLabel] && !isGated(other)
 	})
 	isInQueue := pod.Labels[kueueQueueLabel] == queue
 	if !exceptOldReplica.Applies(!isInQueue && joinsOldPod) && !isInQueue || pod.Labels[kueueQueueLabel] != "" && !isGated(pod) {
@@ -134,11 +134,11 @@ func (sim *simulation) checkQueuedTogether(members []*corev1.Pod) {
 
 // checkPodSetSizes checks that the manager does not shrink a Workload's PodSets below the number of its admitted Pods.
 // podSetCounts contains the new size of each PodSet, and is nil if the Workload is deleted.
-func (sim *simulation) checkReleasedPlaces(w *kueue.Workload, places map[string]int) {
+func (sim *simulation) checkPodSetSizes(w *kueue.Workload, podSetCounts map[string]int) {
 	started := slices.DeleteFunc(sim.membersOf(w.Name), isGated)
 	for set, n := range podSetsOf(started) {
-		if n > places[set] && placesOf(w)[set] > places[set] {
-			sim.violate("releases quota: Workload %s keeps %d places in PodSet %s for %d Pods", w.Name, places[set], set, n)
+		if n > podSetCounts[set] && podSetSizes(w)[set] > podSetCounts[set] {
+			sim.violate("releases quota: Workload %s keeps %d places in PodSet %s for %d Pods", w.Name, podSetCounts[set], set, n)
 		}
 	}
 }
@@ -164,17 +164,17 @@ func (sim *simulation) checkMismatch(w *kueue.Workload, members []*corev1.Pod) {
 // recordDeletionByKueue records that Kueue deletes a Pod. mistake is empty for an eviction, which is not recorded as a
 // failure, so that checkRecoveries and checkStatus reject a recovery from it. Any other deletion is a violation, unless
 // a leftover Workload caused it.
-func (sim *simulation) recordDeletionByKueue(pod *corev1.Pod, fault string) {
+func (sim *simulation) recordDeletionByKueue(pod *corev1.Pod, mistake string) {
 	h := &sim.kueue.history
 	switch {
-	case fault == "":
+	case mistake == "":
 		h.evictedPods[pod.UID], h.unrecorded = true, append(h.unrecorded, pod)
 		sim.markUnavailable(pod)
 	case exceptLeftoverWorkload.Applies(h.latecomers[pod.UID]):
 		sim.markFailed(pod)
 		sim.recordFailure(pod, true)
 	default:
-		sim.violate("Kueue deletes Pod %s, because %s", pod.Name, fault)
+		sim.violate("Kueue deletes Pod %s, because %s", pod.Name, mistake)
 	}
 }
 
@@ -260,11 +260,11 @@ func (sim *simulation) checkKueueAtRest() {
 			sim.violate("never queued: Kueue creates no Workload for Pod %s", members[0].Name)
 			return
 		}
-		places := placesOf(w)
-		maps.DeleteFunc(places, func(_ string, n int) bool { return n == 0 })
+		podSetCounts := podSetSizes(w)
+		maps.DeleteFunc(podSetCounts, func(_ string, n int) bool { return n == 0 })
 		switch {
-		case len(members) == 0 || !maps.Equal(places, podSetsOf(members)) && !exceptReservedNodes.Applies(sim.kueue.config.hasTopology && holdsQuota(w)):
-			sim.violate("unused places: Workload %s has the PodSets %v for the Pods %v", name, places, podSetsOf(members))
+		case len(members) == 0 || !maps.Equal(podSetCounts, podSetsOf(members)) && !exceptReservedNodes.Applies(sim.kueue.config.hasTopology && holdsQuota(w)):
+			sim.violate("unused places: Workload %s has the PodSets %v for the Pods %v", name, podSetCounts, podSetsOf(members))
 		case slices.ContainsFunc(members, func(p *corev1.Pod) bool { return isGated(p) == holdsQuota(w) }):
 			sim.violate("wrong gates: Workload %s has the conditions %v", name, w.Status.Conditions)
 		case !holdsQuota(w):
@@ -282,7 +282,7 @@ func (sim *simulation) checkKueueAtRest() {
 	if slices.ContainsFunc(ms.Status.Conditions, namesQueue) != (len(queues) > 0) {
 		sim.violate("wrong status: %d Workloads wait, and the condition is %+v", len(queues), meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady))
 	}
-	if wantsPods := *ms.Spec.Replicas > 0 && podsWanted(&ms.Spec) > 0; wantsPods && len(sim.ownedPods()) == 0 && !isPaused(&ms.Spec) && !hasPartition(&ms.Spec) {
+	if wantsPods := *ms.Spec.Replicas > 0 && roleReplicasPerGroup(&ms.Spec) > 0; wantsPods && len(sim.ownedPods()) == 0 && !isPaused(&ms.Spec) && !hasPartition(&ms.Spec) {
 		sim.violate("never queued: the model has no Pods")
 	}
 }

@@ -200,7 +200,7 @@ func (sim *simulation) freeQuota() int {
 	free := sim.kueue.quota - sim.kueue.jobs.admitted
 	for _, w := range sim.workloads() {
 		if holdsQuota(w) && isActive(w) {
-			free -= max(sum(placesOf(w)), sim.kueue.reservedNodes[w.UID])
+			free -= max(sum(podSetSizes(w)), sim.kueue.reservedNodes[w.UID])
 		}
 	}
 	return max(0, free)
@@ -249,10 +249,10 @@ func (sim *simulation) scheduleWorkloads() {
 		switch {
 		case w == nil:
 			sim.kueue.jobs.admitted += free
-		case sum(placesOf(w)) > free:
+		case sum(podSetSizes(w)) > free:
 			sim.setCondition(w.Name, quotaReserved, false, "Pending", fmt.Sprintf(
 				"couldn't assign flavors to pod set %s: insufficient unused quota for nvidia.com/gpu in flavor default, %d more needed",
-				w.Spec.PodSets[0].Name, sum(placesOf(w))-free))
+				w.Spec.PodSets[0].Name, sum(podSetSizes(w))-free))
 		default:
 			sim.admitWorkload(w)
 			continue
@@ -269,7 +269,7 @@ func (sim *simulation) admitWorkload(w *kueue.Workload) {
 	sim.kueue.isQueued[w.UID] = false
 	var assignment *struct{}
 	if sim.kueue.config.hasTopology {
-		assignment, sim.kueue.reservedNodes[w.UID] = &struct{}{}, sum(placesOf(w))
+		assignment, sim.kueue.reservedNodes[w.UID] = &struct{}{}, sum(podSetSizes(w))
 	}
 	updateObject(sim, w, func(w *kueue.Workload) {
 		for _, set := range w.Spec.PodSets {

@@ -130,7 +130,7 @@ func TestKueueQuotaAtRisk(t *testing.T) {
 // backoff.
 func TestALowerMinimumAppliesAfterATimeout(t *testing.T) {
 	sim := playInQueue(t, "roles=a:3:0", "run; sicken m-0-a-2-0; run-now; set minimum a 1; tick 31m; run-now; expect ready 0")
-	if w := sim.workload("m-0"); sum(placesOf(w)) != 1 || !isHeldBack(w) {
+	if w := sim.workload("m-0"); sum(podSetSizes(w)) != 1 || !isHeldBack(w) {
 		t.Errorf("the main Workload has the PodSets %v and the status %+v, want one Pod in a backoff", w.Spec.PodSets, w.Status)
 	}
 }

@@ -197,12 +197,12 @@ func podSetsOf(members []*corev1.Pod) map[string]int {
 	return counts
 }
 
-func placesOf(w *kueue.Workload) map[string]int {
-	places := map[string]int{}
+func podSetSizes(w *kueue.Workload) map[string]int {
+	counts := map[string]int{}
 	for _, set := range w.Spec.PodSets {
-		places[set.Name] = set.Count
+		counts[set.Name] = set.Count
 	}
-	return places
+	return counts
 }
 
 func sum(counts map[string]int) (total int) {
@@ -265,7 +265,7 @@ func (sim *simulation) reconcilePodGroup(name string) {
 // it ignores Pods whose PodSet is not in the Workload, and prefers to keep admitted Pods and older Pods.
 func matchPods(w *kueue.Workload, members []*corev1.Pod) (kept, excess []*corev1.Pod) {
 	rank := map[bool]int{true: 1}
-	free := placesOf(w)
+	free := podSetSizes(w)
 	for _, p := range slices.SortedStableFunc(slices.Values(members), func(a, b *corev1.Pod) int {
 		return cmp.Or(rank[isGated(a)]-rank[isGated(b)], a.CreationTimestamp.Compare(b.CreationTimestamp.Time))
 	}) {
@@ -370,7 +370,7 @@ func (sim *simulation) addOwners(w *kueue.Workload, members []*corev1.Pod) {
 // Pods, or removes their scheduling gates. Like Kueue, it returns as soon as it has changed a condition.
 func (sim *simulation) reconcileWorkload(name string, members []*corev1.Pod) {
 	w := sim.workload(name)
-	lacks := sum(podSetsOf(members)) < sum(placesOf(w))
+	lacks := sum(podSetsOf(members)) < sum(podSetSizes(w))
 	switch {
 	case lacks != hasCondition(w, lacksPods):
 		sim.setCondition(name, lacksPods, lacks, map[bool]string{true: "PodsFailed", false: "PodsReady"}[lacks], "")
@@ -420,21 +420,21 @@ func (sim *simulation) updatePodsReady(w *kueue.Workload, members []*corev1.Pod)
 
 // stopPods deletes the Pods that are neither gated nor failed, on behalf of Kueue. mistake is empty for an eviction,
 // and otherwise describes what Gangway should have prevented.
-func (sim *simulation) stopPods(members []*corev1.Pod, fault string) {
-	sim.deleteMembers(slices.DeleteFunc(slices.Clone(members), isSuspended), fault)
+func (sim *simulation) stopPods(members []*corev1.Pod, mistake string) {
+	sim.deleteMembers(slices.DeleteFunc(slices.Clone(members), isSuspended), mistake)
 }
 
 // deleteMembers deletes Pods on behalf of Kueue. mistake is empty for an eviction, and otherwise describes what Gangway
 // should have prevented.
-func (sim *simulation) deleteMembers(members []*corev1.Pod, fault string) {
+func (sim *simulation) deleteMembers(members []*corev1.Pod, mistake string) {
 	for _, p := range members {
 		if p.DeletionTimestamp != nil {
 			continue
 		}
 		sim.log("  Kueue deletes Pod %s", p.Name)
-		sim.recordDeletionByKueue(p, fault)
+		sim.recordDeletionByKueue(p, mistake)
 		stopped := corev1.PodCondition{Type: "TerminationTarget", Status: corev1.ConditionTrue}
-		if fault == "" {
+		if mistake == "" {
 			eviction := meta.FindStatusCondition(sim.workload(p.Labels[kueueGroupLabel]).Status.Conditions, evicted)
 			stopped.Reason, stopped.Message = "WorkloadEvictedDueTo"+eviction.Reason, eviction.Message
 		}
@@ -509,7 +509,7 @@ func (sim *simulation) writeWorkload(a action.Action, w *kueue.Workload) respons
 		sim.violate("refused write: %s Workload %s, which has the labels %v", a.Verb, w.Name, w.Labels)
 	case a.Verb == action.Delete:
 		if current != nil && current.UID == w.UID {
-			sim.checkReleasedPlaces(current, nil)
+			sim.checkPodSetSizes(current, nil)
 			sim.recordDeletedHold(w)
 			sim.deleteWorkload(current)
 		}
@@ -522,7 +522,7 @@ func (sim *simulation) writeWorkload(a action.Action, w *kueue.Workload) respons
 		if holdsQuota(current) && !slices.EqualFunc(w.Spec.PodSets, current.Spec.PodSets, onlyShrinks) {
 			sim.violate("refused write: the PodSets of admitted Workload %s change from %v to %v", w.Name, current.Spec.PodSets, w.Spec.PodSets)
 		}
-		sim.checkReleasedPlaces(current, placesOf(w))
+		sim.checkPodSetSizes(current, podSetSizes(w))
 		sim.storeObject(w.DeepCopy())
 	}
 	return success

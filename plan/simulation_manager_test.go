@@ -129,7 +129,7 @@ func (m *manager) startPass() {
 	m.sim.plannedFor = ms
 	m.sim.checkSpread(p)
 	m.sim.checkWeightsGate(p)
-	m.sim.checkAnswers(p)
+	m.sim.checkPrefillDecodePairs(p)
 	m.sim.recordNames()
 	m.sim.onPassStarted(p)
 	m.pass = p
@@ -153,7 +153,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		s.Route.HTTPRoute = gangwaytesting.ReportedRoute(ms, report)
 	}
 	m.sim.observeGateway(&s)
-	m.sim.observeTurn(&s)
+	m.sim.observeSwapState(&s)
 	m.sim.observeWorkloads(&s)
 	if s.Gang.PodGroups {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
@@ -202,10 +202,10 @@ func owned[T action.Object](s *store, ms *workloadv1alpha1.ModelServing) []T {
 	return out
 }
 
-func (l *sequenceState) next(sequence *action.Sequence) {
-	for len(l.left) == 0 && !l.failed && l.stage < len(sequence.Stages)-1 {
-		l.stage++
-		l.left = slices.Clone(sequence.Stages[l.stage])
+func (s *sequenceState) next(sequence *action.Sequence) {
+	for len(s.left) == 0 && !s.failed && s.stage < len(sequence.Stages)-1 {
+		s.stage++
+		s.left = slices.Clone(sequence.Stages[s.stage])
 	}
 }
 
@@ -221,7 +221,7 @@ func (m *manager) advance() {
 			p.phase, p.next = before, 0
 			m.sim.observeFailures(p)
 		case before:
-			failed := len(p.faults) > 0 && !p.goesOnAfter(p.plan.Before[p.next-1])
+			failed := len(p.faults) > 0 && !p.continuesAfter(p.plan.Before[p.next-1])
 			if p.next < len(p.plan.Before) && !failed {
 				return
 			}
@@ -301,7 +301,7 @@ func (m *manager) doWrite(n int, fault string) {
 		l := p.sequences[at[0]]
 		a := l.left[at[1]]
 		l.left = slices.Delete(slices.Clone(l.left), at[1], at[1]+1)
-		if !m.execute(a, fault) && !p.goesOnAfter(a) {
+		if !m.execute(a, fault) && !p.continuesAfter(a) {
 			l.failed = true
 		}
 		if p.quota {
@@ -327,7 +327,7 @@ func (m *manager) doWrite(n int, fault string) {
 
 // continuesAfter reports whether the pass continues with the following actions after a has failed. It does if a is
 // optional and did not fail with an update conflict.
-func (p *pass) goesOnAfter(a action.Action) bool {
+func (p *pass) continuesAfter(a action.Action) bool {
 	return a.Optional && !slices.ContainsFunc(p.faults, func(f action.Fault) bool {
 		return f.Action.Object == a.Object && strings.HasSuffix(f.Message, conflictMessage)
 	})
@@ -396,7 +396,7 @@ func (m *manager) writeStatus(wanted workloadv1alpha1.ModelServingStatus, fault 
 		return false
 	}
 	m.sim.recordUpdates(p)
-	m.sim.recordDoubts(p)
+	m.sim.recordBrokenVersions(p)
 	m.sim.checkStatus(live.Status, wanted)
 	m.sim.recordRemovals(p, wanted.Removals)
 	if p.phase == statusFirst {

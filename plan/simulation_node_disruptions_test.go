@@ -17,7 +17,7 @@ import (
 //	place POD NODE  the Pod runs on the named node, which is copied from its current node if it does not exist
 //	evicted POD     the API server has evicted the Pod, which uses its whole grace period
 //	tolerate POD    the Pod tolerates an unreachable node for 5 minutes, which is the admission default
-func (sim *simulation) departureStep(f []string) bool {
+func (sim *simulation) nodeDisruptionStep(f []string) bool {
 	changeNode := func(change func(*corev1.Node)) {
 		sim.nodes[f[1]] = sim.nodes[f[1]].DeepCopy()
 		change(sim.nodes[f[1]])
@@ -137,14 +137,14 @@ func playSteps(t *testing.T, script string) *simulation {
 // or a rollout.
 func TestDepartures(t *testing.T) { runGenerator(t) }
 
-func runDepartures(g *generator) ([]string, error) {
-	c := newStandInCluster(g)
+func runNodeDisruptions(g *generator) ([]string, error) {
+	c := newReplacementCluster(g)
 	c.level = ""
-	err := runGuarded(c.simulation, c.playDepartures)
+	err := runGuarded(c.simulation, c.playNodeDisruptions)
 	return c.script, err
 }
 
-func (c *standInCluster) playDepartures() {
+func (c *replacementCluster) playNodeDisruptions() {
 	c.prepare()
 	for range 50 {
 		switch n, all := c.g.IntN(20), c.ownedPods(); {

@@ -46,7 +46,7 @@ func (g *generator) option(ms *workloadv1alpha1.ModelServing) string {
 // checkRoleSurge checks that creating a Pod does not take its role beyond replicas + maxSurge in the Pod's group. It
 // applies only to RoleRollingUpdate.
 func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
-	p, ids := sim.manager.pass, map[string]bool{unitOf(pod): true}
+	p, ids := sim.manager.pass, map[string]bool{replicaKeyOf(pod): true}
 	spec := &p.snapshot.ModelServing.Spec
 	for _, role := range spec.Template.Roles {
 		if !byRole(spec) || role.Name != originalLabel(pod, names.LabelRole) {
@@ -55,7 +55,7 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 		for _, other := range sim.ownedPods() {
 			if groupOf(other) == groupOf(pod) && originalLabel(other, names.LabelRole) == role.Name && !isRemoving(&p.plan.Status, other) &&
 				!exceptStuckPod.Applies(sim.stuckPods[other.UID] || sim.isOverdue(other)) {
-				ids[unitOf(other)] = true
+				ids[replicaKeyOf(other)] = true
 			}
 		}
 		if most := int(*role.Replicas) + scaled(role.MaxSurge, int(*role.Replicas), true, 0); len(ids) > most {

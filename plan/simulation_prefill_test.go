@@ -30,7 +30,7 @@ func getsPrompts(p *corev1.Pod) bool {
 
 // checkKVTransfers checks that deleting a prefill server does not shorten its grace period while a decode server may
 // still read its KV cache. The prefill server's preStop hook needs that time.
-func (sim *simulation) checkHandOvers(pod *corev1.Pod, a action.Action) {
+func (sim *simulation) checkKVTransfers(pod *corev1.Pod, a action.Action) {
 	ms := sim.manager.pass.snapshot.ModelServing
 	isPrefill := isEntry(pod) && originalLabel(pod, names.LabelRole) == prefilldecode.Of(ms).PrefillRole
 	if !isPrefill || a.GracePeriodSeconds == 0 || !sim.now.Before(sim.lastRequest[pod.UID].Add(drainTime)) {

@@ -91,19 +91,19 @@ func (sim *simulation) withoutBriefFailures(all []*corev1.Pod) []*corev1.Pod {
 
 // workingUnits returns the serving groups or, if pool is a role, the role's complete replicas. It leaves out the Pods
 // that Gangway was already stopping and the Pods for which gone is true.
-func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, gone func(*corev1.Pod) bool) map[member]bool {
-	ms, working := p.withoutCanceledSteps(), map[member]bool{}
+func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, gone func(*corev1.Pod) bool) map[unitID]bool {
+	ms, working := p.withoutCanceledSteps(), map[unitID]bool{}
 	isGone := func(pod *corev1.Pod) bool { return isStopping(&ms.Status, pod) || gone(pod) }
 	if pool.role == "" {
 		for g := range sim.capacityOf(ms, all, isGone).serving {
-			working[member{0, g}] = true
+			working[unitID{0, g}] = true
 		}
 		return working
 	}
 	for g, replicas := range sim.byReplica(all) {
 		for _, r := range replicas {
 			if r.role == pool.role && sim.available(r) && !slices.ContainsFunc(r.pods, isGone) {
-				working[member{g, r.ordinal}] = true
+				working[unitID{g, r.ordinal}] = true
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, g
 
 // stableUnits returns the working groups or role replicas (see workingUnits) that have been Ready for minReadySeconds
 // plus margin. The margin does not apply if minReadySeconds is 0.
-func (sim *simulation) stableUnits(p *pass, pool unitPool, margin time.Duration, gone func(*corev1.Pod) bool) map[member]bool {
+func (sim *simulation) stableUnits(p *pass, pool unitPool, margin time.Duration, gone func(*corev1.Pod) bool) map[unitID]bool {
 	minReady := time.Duration(p.snapshot.ModelServing.Spec.MinReadySeconds) * time.Second
 	return sim.workingUnits(p, pool, p.snapshot.Pods, func(pod *corev1.Pod) bool {
 		return gone(pod) || minReady > 0 && sim.now.Sub(readySince(pod)) < minReady+margin
@@ -121,7 +121,7 @@ func (sim *simulation) stableUnits(p *pass, pool unitPool, margin time.Duration,
 
 func noPod(*corev1.Pod) bool { return false }
 
-func countInSet[T any](units map[member]T, set int) (n int) {
+func countInSet[T any](units map[unitID]T, set int) (n int) {
 	for unit := range units {
 		if unit.set == set {
 			n++
@@ -148,7 +148,7 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 		return
 	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
-	workingWithout := func(gone func(*corev1.Pod) bool) map[member]bool {
+	workingWithout := func(gone func(*corev1.Pod) bool) map[unitID]bool {
 		return sim.workingUnits(p, pool, healed, func(pod *corev1.Pod) bool {
 			reason := removalOf(&p.plan.Status, pod).Reason
 			return reason != "" && reason != "Rollout" || gone(pod)
@@ -181,7 +181,7 @@ func (sim *simulation) strandedIn(p *pass, pool unitPool) func(*corev1.Pod) bool
 
 // isUnresponsive reports whether the pass knows that a Pod hangs, fails requests or does not respond to the Gateway.
 func (p *pass) isUnresponsive(pod *corev1.Pod) bool {
-	return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
+	return p.reportedState(pod).Unresponsive || p.report.IsHung(pod) || p.failsRequests(pod)
 }
 
 // scaleDownExceptions returns the exceptions for Pods that a scale-down may remove first, although they are Ready.
@@ -199,11 +199,11 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 		r := removalOf(&p.plan.Status, pod)
 		return r.Reason == "ScaleDown" && (r.RoleID == "") == (pool.role == "")
 	}
-	wantsNoUnit := sim.turn == "sleep"
+	wantsNoUnit := sim.swapState == "sleep"
 	if wantsNoUnit || !slices.ContainsFunc(p.snapshot.Pods, isScaledDown) {
 		return
 	}
-	check := func(what string, without func(gone func(*corev1.Pod) bool) map[member]bool, after map[member]bool, exempt []podException) {
+	check := func(what string, without func(gone func(*corev1.Pod) bool) map[unitID]bool, after map[unitID]bool, exempt []podException) {
 		for unit := range without(noPod) {
 			if after[unit] || isExempt(func(gone func(*corev1.Pod) bool) bool { return without(gone)[unit] }, exempt...) {
 				continue
@@ -214,21 +214,21 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 		}
 	}
 	healed, exempt := sim.withoutBriefFailures(p.snapshot.Pods), sim.scaleDownExceptions(p, pool)
-	stable := func(gone func(*corev1.Pod) bool) map[member]bool { return sim.stableUnits(p, pool, time.Second, gone) }
-	loaded := func(gone func(*corev1.Pod) bool) map[member]bool { return sim.workingUnits(p, pool, healed, gone) }
+	stable := func(gone func(*corev1.Pod) bool) map[unitID]bool { return sim.stableUnits(p, pool, time.Second, gone) }
+	loaded := func(gone func(*corev1.Pod) bool) map[unitID]bool { return sim.workingUnits(p, pool, healed, gone) }
 	isUnhealthy := func(pod *corev1.Pod) bool { return p.hasCrashedUnit(pod) || p.isUpdating(pod) }
 	kept := sim.stableUnits(p, pool, 0, isScaledDown)
-	for _, unit := range slices.SortedFunc(maps.Keys(loaded(isScaledDown)), func(a, b member) int { return a.ordinal - b.ordinal }) {
+	for _, unit := range slices.SortedFunc(maps.Keys(loaded(isScaledDown)), func(a, b unitID) int { return a.ordinal - b.ordinal }) {
 		kept[unit] = kept[unit] || exceptKeptName.Applies(p.addsName(pool, unit, kept))
 	}
-	maps.DeleteFunc(kept, func(_ member, counts bool) bool { return !counts })
+	maps.DeleteFunc(kept, func(_ unitID, counts bool) bool { return !counts })
 	check("stable", stable, kept, exempt)
 	check("loaded", loaded, loaded(isScaledDown), append(exempt, podException{exceptUnhealthy, isUnhealthy}))
 }
 
 // addsName reports whether a group or role replica serves a model name that none of the others in its set serves.
-func (p *pass) addsName(pool unitPool, unit member, others map[member]bool) bool {
-	nameOf := func(unit member) string {
+func (p *pass) addsName(pool unitPool, unit unitID, others map[unitID]bool) bool {
+	nameOf := func(unit unitID) string {
 		return flagOf(p.snapshot.Pods[slices.IndexFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return pool.has(unit, pod) })], "--served-model-name")
 	}
 	for other, counts := range others {
@@ -242,14 +242,14 @@ func (p *pass) addsName(pool unitPool, unit member, others map[member]bool) bool
 // checkProof checks that a version that has never served for minReadySeconds reaches at most maxUnavailable + maxSurge
 // groups or role replicas. The limit applies only after the step "check-proofs" has found that another version has
 // served. before and after map each group or replica to its version before and after the plan.
-func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[member]string) {
+func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[unitID]string) {
 	for unit := range sim.stableUnits(p, pool, 0, noPod) {
-		sim.releases.proven[before[unit]] = true
+		sim.versionHistory.proven[before[unit]] = true
 	}
-	if !sim.checksProofs || sim.releases.proven[pool.version] {
+	if !sim.checksProofs || sim.versionHistory.proven[pool.version] {
 		return
 	}
-	reached := map[member]bool{}
+	reached := map[unitID]bool{}
 	for unit, version := range after {
 		if version == pool.version {
 			reached[unit] = true
@@ -257,12 +257,12 @@ func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[memb
 	}
 	for unit := range reached {
 		n := countInSet(reached, unit.set)
-		if before[unit] == pool.version || n <= pool.unavailable+pool.more {
+		if before[unit] == pool.version || n <= pool.unavailable+pool.surge {
 			continue
 		}
 		if !exceptRepairedGroup.Applies(pool.role == "" && sim.isRepairedGroup(p, pool, unit)) {
 			sim.violate("no proof: %d units of pool %q get a version that has not served, with maxUnavailable %d and maxSurge %d",
-				n, pool.role, pool.unavailable, pool.more)
+				n, pool.role, pool.unavailable, pool.surge)
 		}
 	}
 }

@@ -64,7 +64,7 @@ func (sim *simulation) checkProgress() {
 // isProtected reports whether a pause or a partition may keep a group, or some of its replicas, outdated.
 func (sim *simulation) isProtected(g int) bool {
 	spec := &sim.modelServing().Spec
-	if byRole(spec) || isShare(groupPartition(spec)) {
+	if byRole(spec) || isPercentage(groupPartition(spec)) {
 		return isPaused(spec) || hasPartition(spec) // The planner chooses the groups that a percentage protects.
 	}
 	return isPaused(spec) || sim.positionOf(g, "", g) < protectedOrdinals(groupPartition(spec))

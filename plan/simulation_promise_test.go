@@ -33,7 +33,7 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		d, ok := sim.decisions[originalLabel(pod, names.LabelGroup)+"/"]
 		switch {
 		case !ok:
-			return sim.decisions[unitOf(pod)].reason
+			return sim.decisions[replicaKeyOf(pod)].reason
 		case d.reason == "Recovery" && ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverRole:
 			return "Escalation"
 		}
@@ -45,12 +45,12 @@ func (sim *simulation) checkDisruptions(p *pass) {
 		})
 	}
 	isUseless := func(pod *corev1.Pod) bool {
-		return isRemoving(&ms.Status, pod) || p.surveyed(pod).Unresponsive || p.failsRequests(pod) || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
+		return isRemoving(&ms.Status, pod) || p.reportedState(pod).Unresponsive || p.failsRequests(pod) || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
 	}
 	isUselessOrScaledDown := func(pod *corev1.Pod) bool { return isUseless(pod) || reasonFor(pod) == "ScaleDown" }
 	sim.checkScaleDown(p, sim.capacityOf(ms, p.snapshot.Pods, isUseless), sim.capacityOf(ms, p.snapshot.Pods, isUselessOrScaledDown))
 
-	sim.checkReleases(p, func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && !isRemoving(&ms.Status, pod) })
+	sim.checkStandbyReleases(p, func(pod *corev1.Pod) bool { return reasonFor(pod) == "StandIn" && !isRemoving(&ms.Status, pod) })
 
 	removed := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	// Failed Pods are deleted regardless of the budget, and a rollout can take the place of that recovery.
@@ -77,7 +77,7 @@ func (sim *simulation) checkDisruptions(p *pass) {
 // hasWantedRole reports whether a group has a non-terminating Pod whose role the user has not scaled to zero. A group
 // without such a Pod stops regardless of the rollout budget.
 func hasWantedRole(spec *workloadv1alpha1.ModelServingSpec, pods []*corev1.Pod, group int) bool {
-	return podsWanted(spec) > 0 && slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+	return roleReplicasPerGroup(spec) > 0 && slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		isAtZero := func(role workloadv1alpha1.Role) bool {
 			return role.Name == originalLabel(pod, names.LabelRole) && role.Replicas != nil && *role.Replicas == 0
 		}
@@ -102,7 +102,7 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	ms := p.snapshot.ModelServing
 	replicas, _, _ := budget(&ms.Spec)
 	lost := 0
-	for g, roles := range before.whole {
+	for g, roles := range before.complete {
 		if _, removed := sim.decisions[names.Group(modelServingName, g)+"/"]; removed {
 			isDoomed := func(pod *corev1.Pod) bool { return groupOf(pod) == g && sim.isDoomed(p, pod) }
 			if before.serving[g] != after.serving[g] && !exceptDoomed.Applies(slices.ContainsFunc(before.entries, isDoomed)) {
@@ -110,11 +110,11 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 			}
 			continue
 		}
-		if before.serving[g] != "" && after.serving[g] == "" && hasTwoWeights(ms, p.snapshot.Pods, g) && len(after.whole[g]) == len(roles) {
+		if before.serving[g] != "" && after.serving[g] == "" && hasTwoWeights(ms, p.snapshot.Pods, g) && len(after.complete[g]) == len(roles) {
 			sim.violate("scaling down leaves group %d without a pair", g)
 		}
 		for role, n := range roles {
-			if after.whole[g][role] == n {
+			if after.complete[g][role] == n {
 				continue
 			}
 			for _, pod := range before.entries {
@@ -122,8 +122,8 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 					n--
 				}
 			}
-			if after.whole[g][role] < min(n, sim.replicasOf(ms, role)) {
-				sim.violate("scaling down role %s of group %d keeps %d of %d whole replicas", role, g, after.whole[g][role], n)
+			if after.complete[g][role] < min(n, sim.replicasOf(ms, role)) {
+				sim.violate("scaling down role %s of group %d keeps %d of %d whole replicas", role, g, after.complete[g][role], n)
 			}
 		}
 	}
@@ -201,7 +201,7 @@ func (sim *simulation) isBroken(p *pass, pod *corev1.Pod) bool {
 	r := sim.groups[groupOf(pod)].replicas[originalLabel(pod, names.LabelRoleID)]
 	// The cache can still show a crash after the Pod has become Ready again.
 	looksCrashed := slices.ContainsFunc(sim.manager.pass.snapshot.Pods, func(seen *corev1.Pod) bool {
-		return unitOf(seen) == unitOf(pod) && seen.DeletionTimestamp == nil && !isReady(seen) &&
+		return replicaKeyOf(seen) == replicaKeyOf(pod) && seen.DeletionTimestamp == nil && !isReady(seen) &&
 			slices.ContainsFunc(seen.Status.ContainerStatuses, hasCrashed)
 	})
 	return exceptBrokenReplica.Applies(r != nil && r.failed || looksCrashed || sim.isReplicaFrozen(p.snapshot.Pods, pod))
@@ -211,10 +211,10 @@ func (sim *simulation) isBroken(p *pass, pod *corev1.Pod) bool {
 // in front of it stop first.
 func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) {
 	ms := sim.manager.pass.snapshot.ModelServing
-	if !d.availability[unitOf(pod)] || sim.isBroken(d.pass, pod) {
+	if !d.availability[replicaKeyOf(pod)] || sim.isBroken(d.pass, pod) {
 		return
 	}
-	sim.checkHandOvers(pod, a)
+	sim.checkKVTransfers(pod, a)
 	sim.checkRequests(pod, a.Reason)
 	sim.checkHook(pod, a)
 	hooked := pod.Spec.Containers[0].Lifecycle != nil
@@ -222,11 +222,11 @@ func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) 
 		sim.violate("requests cut: Pod %s is deleted (%s) without time to finish them", pod.Name, a.Reason)
 	}
 	for _, entry := range sim.ownedPods() {
-		behind := !isEntry(pod) && isEntry(entry) && unitOf(entry) == unitOf(pod) ||
+		behind := !isEntry(pod) && isEntry(entry) && replicaKeyOf(entry) == replicaKeyOf(pod) ||
 			isEntry(pod) && isFront(ms, entry) && groupOf(entry) == groupOf(pod) && isRemoving(&sim.modelServing().Status, entry) &&
 				originalLabel(pod, names.LabelRole) != originalLabel(entry, names.LabelRole)
 		runs := sim.hasBeenReady[entry.UID] && (entry.DeletionTimestamp == nil || sim.now.Before(entry.DeletionTimestamp.Time))
-		if behind && runs && d.availability[unitOf(entry)] && !sim.isBroken(d.pass, entry) {
+		if behind && runs && d.availability[replicaKeyOf(entry)] && !sim.isBroken(d.pass, entry) {
 			sim.violate("drain order: Pod %s is deleted (%s) while entry Pod %s runs", pod.Name, a.Reason, entry.Name)
 		}
 	}
@@ -262,7 +262,7 @@ func (sim *simulation) checkAtRest() {
 		deadline := time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second
 		isLeftOut := func(name string) bool {
 			isNew := sim.now.Sub(sim.pod(name).CreationTimestamp.Time) < deadline
-			return exceptColdStart.Applies(sim.turn != "" && isNew && !slices.Contains(got, name))
+			return exceptColdStart.Applies(sim.swapState != "" && isNew && !slices.Contains(got, name))
 		}
 		preferred = slices.DeleteFunc(ready, isLeftOut)
 	}
@@ -272,7 +272,7 @@ func (sim *simulation) checkAtRest() {
 	sim.checkPrefillAtRest()
 	sim.checkStandbyAtRest()
 	sim.checkNamesAtRest()
-	if exceptSurveyPending.Applies(sim.now.Before(podreport.LoadQueryTime(ms.Status.Conditions).Add(loadquery.Timeout))) {
+	if exceptLoadQueryPending.Applies(sim.now.Before(podreport.LoadQueryTime(ms.Status.Conditions).Add(loadquery.Timeout))) {
 		return
 	}
 	if reached := sim.reachedGroups(c); int(ms.Status.ServingReplicas) != reached {
@@ -280,7 +280,7 @@ func (sim *simulation) checkAtRest() {
 	}
 	for g := range c.serving {
 		first := ms.Spec.Template.Roles[0]
-		n := c.whole[g][first.Name]
+		n := c.complete[g][first.Name]
 		mustCount := n > 0 && n == int(*first.Replicas) && !exceptRoleSurge.Applies(surgeOf(&ms.Status, g, first.Name) > 0)
 		if counted[g] > 1 || counted[g] == 0 && mustCount {
 			sim.violate("an autoscaler counts group %d %d times", g, counted[g])

@@ -122,7 +122,7 @@ func sizes(groups map[int][]*corev1.Pod) map[int]int {
 // has no Ready Pod.
 func (sim *simulation) checkQuotaRelease(pod *corev1.Pod) {
 	for _, p := range sim.manager.pass.snapshot.Pods {
-		if (unitOf(p) == unitOf(pod) || groupOf(p) == groupOf(pod) && sim.isGroupRemoved(originalLabel(p, names.LabelGroup), p)) && isReady(p) {
+		if (replicaKeyOf(p) == replicaKeyOf(pod) || groupOf(p) == groupOf(pod) && sim.isGroupRemoved(originalLabel(p, names.LabelGroup), p)) && isReady(p) {
 			sim.violate("Pod %s is deleted to release quota, but Pod %s of its unit is Ready", pod.Name, p.Name)
 		}
 	}

@@ -123,14 +123,14 @@ func (sim *simulation) available(r *roleReplicaPods) bool {
 // updateRecords updates the availability history of all groups after a step or a write. cause says who made the
 // changes: "fault", "user" or "gangway".
 func (sim *simulation) updateRecords(cause string) {
-	standing := sim.podsByReplica()
-	for g := range standing {
+	existing := sim.podsByReplica()
+	for g := range existing {
 		if sim.groups[g] == nil {
 			sim.groups[g] = newGroupRecord()
 		}
 	}
 	for g, a := range sim.groups {
-		sim.updateRecord(g, a, standing[g], cause)
+		sim.updateRecord(g, a, existing[g], cause)
 	}
 }
 
@@ -152,8 +152,8 @@ func (sim *simulation) markUnavailable(pod *corev1.Pod) {
 
 // attributeTo returns the cause to record when a group or role replica becomes unavailable. If Gangway deleted it when
 // it already appeared to be unavailable, the cause is "fault".
-func attributeTo(cause string, free bool) string {
-	if cause == "gangway" && free {
+func attributeTo(cause string, wasUnavailable bool) string {
+	if cause == "gangway" && wasUnavailable {
 		return "fault"
 	}
 	return cause

@@ -40,16 +40,16 @@ func newFailures() failures {
 }
 
 // replicaKeyOf returns the key of a Pod's role replica, in the form "group/id".
-func unitOf(p *corev1.Pod) string {
+func replicaKeyOf(p *corev1.Pod) string {
 	return originalLabel(p, names.LabelGroup) + "/" + originalLabel(p, names.LabelRoleID)
 }
 
 // recordFailure records a failure of a Pod's role replica and group if isFailure is true. For example, the restart of a
 // Pod that was never Ready is not a failure.
-func (sim *simulation) recordFailure(pod *corev1.Pod, has bool) {
-	if has {
-		sim.failures.units[unitOf(pod)], sim.failures.units[originalLabel(pod, names.LabelGroup)] = true, true
-		delete(sim.failures.recreated, unitOf(pod))
+func (sim *simulation) recordFailure(pod *corev1.Pod, isFailure bool) {
+	if isFailure {
+		sim.failures.units[replicaKeyOf(pod)], sim.failures.units[originalLabel(pod, names.LabelGroup)] = true, true
+		delete(sim.failures.recreated, replicaKeyOf(pod))
 	}
 }
 
@@ -61,7 +61,7 @@ func (sim *simulation) observeFailures(p *pass) {
 	policy := ms.Spec.RecoveryPolicy
 	for _, replicas := range sim.byReplica(p.snapshot.Pods) {
 		for _, r := range replicas {
-			if unit := unitOf(r.pods[0]); sim.failures.recreated[unit] && sim.isWhole(r) {
+			if unit := replicaKeyOf(r.pods[0]); sim.failures.recreated[unit] && sim.hasAllPods(r) {
 				delete(sim.failures.units, unit)
 				delete(sim.failures.recreated, unit)
 			}
@@ -95,7 +95,7 @@ func (sim *simulation) observeFailures(p *pass) {
 			switch {
 			case pod == failed && !deleted,
 				policy == workloadv1alpha1.RecoverServingGroup && sameGroup,
-				policy != workloadv1alpha1.RecoverNone && unitOf(pod) == unitOf(failed):
+				policy != workloadv1alpha1.RecoverNone && replicaKeyOf(pod) == replicaKeyOf(failed):
 				sim.failures.toReplace[pod.UID] = "after the failure of " + failed.Name
 			}
 		}
@@ -116,7 +116,7 @@ func (sim *simulation) isLossHidden(p *pass, pod *corev1.Pod) bool {
 	role, complete := originalLabel(pod, names.LabelRole), int32(0)
 	for _, replicas := range sim.byReplica(p.snapshot.Pods) {
 		for _, r := range replicas {
-			if r.role == role && sim.isWhole(r) {
+			if r.role == role && sim.hasAllPods(r) {
 				complete++
 			}
 		}
@@ -132,7 +132,7 @@ func (sim *simulation) isOverdue(pod *corev1.Pod) bool {
 
 // hasAllPods reports whether a role replica's entry Pod and all of its workers exist and are not terminating. They need
 // not be Ready.
-func (sim *simulation) isWhole(r *roleReplicaPods) bool {
+func (sim *simulation) hasAllPods(r *roleReplicaPods) bool {
 	t, ok := sim.template(r.hash)
 	role, _ := t.Role(r.role)
 	return ok && len(r.pods) > int(role.WorkerReplicas) &&
@@ -167,7 +167,7 @@ func (sim *simulation) checkRecoveries(p *pass) {
 
 func (sim *simulation) isRecoveryJustified(p *pass, pod *corev1.Pod) bool {
 	moves := func(r workloadv1alpha1.FailedStartsStatus) bool {
-		return r.Group+"/"+r.RoleID == unitOf(pod) && r.State == workloadv1alpha1.ReasonMoving
+		return r.Group+"/"+r.RoleID == replicaKeyOf(pod) && r.State == workloadv1alpha1.ReasonMoving
 	}
 	if exceptMove.Applies(slices.ContainsFunc(p.plan.Status.FailedStarts, moves) && p.hasCrashedUnit(pod)) {
 		return true
@@ -176,7 +176,7 @@ func (sim *simulation) isRecoveryJustified(p *pass, pod *corev1.Pod) bool {
 	for _, r := range p.plan.Status.Removals {
 		wholeGroup = wholeGroup || (r.Group == group && r.RoleID == "")
 	}
-	hasFailed := sim.failures.units[unitOf(pod)] || (wholeGroup && sim.failures.units[group])
+	hasFailed := sim.failures.units[replicaKeyOf(pod)] || (wholeGroup && sim.failures.units[group])
 	isRecovering := func(r workloadv1alpha1.RecoveryStatus) bool { return r.Group == group && r.ProgressingSince != nil }
 	return exceptEscalation.Applies(!hasFailed && wholeGroup && slices.ContainsFunc(p.snapshot.ModelServing.Status.Recoveries, isRecovering)) ||
 		exceptLookalike.Applies(!hasFailed && sim.looksLikeFailedReplica(p, pod, wholeGroup)) || hasFailed
@@ -195,7 +195,7 @@ func (sim *simulation) looksLikeFailedReplica(p *pass, pod *corev1.Pod, wholeGro
 		for failed := range sim.failures.units {
 			failedGroup, failedID, isUnit := strings.Cut(failed, "/")
 			g, _ := names.GroupOrdinal(modelServingName, failedGroup)
-			if isUnit && names.RoleOf(failedID) == replica.role && sim.wasReady(replica) >= sim.wasReady(observed[g][failedID]) {
+			if isUnit && names.RoleOf(failedID) == replica.role && sim.readinessRank(replica) >= sim.readinessRank(observed[g][failedID]) {
 				return true
 			}
 		}
@@ -205,7 +205,7 @@ func (sim *simulation) looksLikeFailedReplica(p *pass, pod *corev1.Pod, wholeGro
 
 // readinessRank ranks how far a role replica has come: 2 if one of its Pods has been Ready, 1 if it merely has Pods,
 // and 0 if it has none.
-func (sim *simulation) wasReady(r *roleReplicaPods) int {
+func (sim *simulation) readinessRank(r *roleReplicaPods) int {
 	if r == nil {
 		return 0
 	}

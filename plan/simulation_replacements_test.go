@@ -27,7 +27,7 @@ import (
 //	uncordon NODE             make the node schedulable again
 //	stick POD                 the Pod never terminates, unlike a hung Pod, which terminates after its grace period
 //	end POD                   the Pod's container exits, and its restartPolicy is Never
-func (sim *simulation) standInStep(f []string) bool {
+func (sim *simulation) replacementStep(f []string) bool {
 	switch pod := sim.pod(f[len(f)-1]); f[0] {
 	case "drain", "uncordon":
 		node := sim.nodes[f[1]].DeepCopy()
@@ -146,18 +146,18 @@ func (sim *simulation) replicaPosition(p *corev1.Pod) int {
 // on the positions in the status.
 func TestStandIns(t *testing.T) { runGenerator(t) }
 
-const endsWithStandIn = "a stand-in at the end"
+const endsWithReplacement = "a stand-in at the end"
 
-func runStandIns(g *generator) ([]string, error) {
-	c := newStandInCluster(g)
+func runReplacements(g *generator) ([]string, error) {
+	c := newReplacementCluster(g)
 	err := runGuarded(c.simulation, c.play)
 	if len(c.modelServing().Status.StandIns) > 0 {
-		g.covered[endsWithStandIn]++
+		g.covered[endsWithReplacement]++
 	}
 	return c.script, err
 }
 
-type standInCluster struct {
+type replacementCluster struct {
 	*scriptedCluster
 	g *generator
 	// level is the level at which drains keep a minimum: "groups" or "roles". It is "" if the run gets Pods stuck
@@ -168,9 +168,9 @@ type standInCluster struct {
 	groups, copies int
 }
 
-func newStandInCluster(g *generator) *standInCluster {
+func newReplacementCluster(g *generator) *replacementCluster {
 	g.faults = false
-	c := &standInCluster{g: g, groups: 1 + g.IntN(3), copies: 1 + g.IntN(2), level: g.Pick("", "groups", "roles"), change: g.Pick("", "canary", "paused", "rollout")}
+	c := &replacementCluster{g: g, groups: 1 + g.IntN(3), copies: 1 + g.IntN(2), level: g.Pick("", "groups", "roles"), change: g.Pick("", "canary", "paused", "rollout")}
 	kind, recovery := g.Pick("group", "role"), g.Pick("RoleRecreate", "None", "ServingGroupRecreate")
 	if kind == "role" && c.level != "" {
 		recovery = g.Pick("RoleRecreate", "None")
@@ -181,7 +181,7 @@ func newStandInCluster(g *generator) *standInCluster {
 }
 
 // prepare allows a surge, runs the model until it serves, and then applies the template change in c.change.
-func (c *standInCluster) prepare() {
+func (c *replacementCluster) prepare() {
 	c.do("set maxUnavailable 0", "set maxSurge 1")
 	partition := "set partition 1"
 	if byRole(&c.modelServing().Spec) {
@@ -197,7 +197,7 @@ func (c *standInCluster) prepare() {
 	}[c.change]...)
 }
 
-func (c *standInCluster) play() {
+func (c *replacementCluster) play() {
 	c.prepare()
 	old, drained := c.countReady("llm:1"), map[string]bool{}
 	for range 50 {
@@ -229,7 +229,7 @@ func (c *standInCluster) play() {
 	c.do("converge")
 }
 
-func (c *standInCluster) randomStep(drained map[string]bool) string {
+func (c *replacementCluster) randomStep(drained map[string]bool) string {
 	node, all := "node-"+strconv.Itoa(c.g.IntN(2)), c.ownedPods()
 	switch n, pod := c.g.IntN(20), all[c.g.IntN(len(all))]; {
 	case n < 3 && c.level != "":
@@ -252,7 +252,7 @@ func (c *standInCluster) randomStep(drained map[string]bool) string {
 	}
 }
 
-func (c *standInCluster) countReady(image string) (n int) {
+func (c *replacementCluster) countReady(image string) (n int) {
 	for _, p := range c.ownedPods() {
 		if isReady(p) && strings.HasSuffix(p.Spec.Containers[0].Image, image) {
 			n++
@@ -263,9 +263,9 @@ func (c *standInCluster) countReady(image string) (n int) {
 
 // checkCapacity checks that node drains keep the minimum number of groups or role replicas, and that replacements stay
 // within maxSurge.
-func (c *standInCluster) checkCapacity() {
+func (c *replacementCluster) checkCapacity() {
 	live, full := c.liveCapacity(), 0
-	for _, whole := range live.whole {
+	for _, whole := range live.complete {
 		if whole["a"] >= c.copies {
 			full++
 		}

@@ -80,9 +80,9 @@ func (sim *simulation) gatewayStep(f []string) bool {
 	case "freeze":
 		sim.freeze(sim.pod(f[1]))
 	case "contradict":
-		sim.contradict()
+		sim.reportFailingRevision()
 	case "suspect":
-		sim.suspect(sim.pod(f[1]))
+		sim.reportSuspect(sim.pod(f[1]))
 	case "silence":
 		g.silent = true
 	default:
@@ -123,7 +123,7 @@ func (sim *simulation) reportRequests() {
 		}
 	}
 	report.Hung = sim.hungEngines()
-	report.LoadQueryResult = sim.survey()
+	report.LoadQueryResult = sim.loadQueryResult()
 	if !reflect.DeepEqual(report.LoadQueryResult, g.report.LoadQueryResult) {
 		sim.manager.trigger()
 	}
@@ -153,7 +153,7 @@ func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 	for _, entry := range sim.ownedPods() {
 		// A worker stops after its own entry Pod, and by then requests no longer reach it.
 		isBehind := isEntry(pod) && groupOf(entry) == groupOf(pod) && isFront(ms, entry) && originalLabel(entry, names.LabelRole) != originalLabel(pod, names.LabelRole)
-		passes := unitOf(entry) == unitOf(pod) || isBehind && isStopping(&p.plan.Status, entry)
+		passes := replicaKeyOf(entry) == replicaKeyOf(pod) || isBehind && isStopping(&p.plan.Status, entry)
 		since := sim.drainBegan(entry)
 		isHeard := sim.now.Sub(since) <= shortGap || sim.now.Sub(p.report.Time) <= shortGap
 		if !passes || !isReady(entry) || sim.isBroken(p, entry) {

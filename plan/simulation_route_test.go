@@ -80,7 +80,7 @@ func (sim *simulation) checkNamesAtRest() {
 	for _, p := range sim.ownedPods() {
 		name := flagOf(p, "--served-model-name")
 		served[name] = true
-		if name != "" && sim.getsRequests(p) && !exceptNameNeverRouted.Applies(!sim.routedSince[p.UID]) && !sim.isRouted(name) {
+		if name != "" && sim.getsRequests(p) && !exceptNameNeverRouted.Applies(!sim.wasRouted[p.UID]) && !sim.isRouted(name) {
 			sim.violate("name lost: Pod %s counts as serving, and the HTTPRoute no longer has its name %q", p.Name, name)
 		}
 	}
@@ -101,10 +101,10 @@ func (sim *simulation) checkNamesAtRest() {
 // default matches any name and owns none, so it clears the record.
 func (sim *simulation) recordNames() {
 	if isDefault := sim.httpRoute == nil || sim.isRouted("any"); isDefault {
-		clear(sim.routedSince)
+		clear(sim.wasRouted)
 		return
 	}
 	for _, p := range sim.ownedPods() {
-		sim.routedSince[p.UID] = sim.routedSince[p.UID] || sim.isRouted(flagOf(p, "--served-model-name"))
+		sim.wasRouted[p.UID] = sim.wasRouted[p.UID] || sim.isRouted(flagOf(p, "--served-model-name"))
 	}
 }

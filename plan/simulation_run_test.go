@@ -22,7 +22,7 @@ const (
 // converge repairs all failures, runs the cluster until nothing changes any more, and checks that it matches the spec.
 // If a quota or a GPU limit is set, converge first checks the result under that limit and then lifts it.
 func (sim *simulation) converge() {
-	if sim.turn != "" {
+	if sim.swapState != "" {
 		sim.step("turn awake")
 	}
 	if sim.gateway.failure != nil || sim.isHeld() {

@@ -70,7 +70,7 @@ func (sim *simulation) place(group int, replicas map[string]*roleReplicaPods) (p
 	var optional []*roleReplicaPods
 	for _, id := range ids {
 		switch r := replicas[id]; {
-		case !sim.isWhole(r):
+		case !sim.hasAllPods(r):
 		case lacking[r.role] > 0:
 			lacking[r.role] -= len(r.pods)
 			placed = append(placed, r.pending()...)
@@ -107,7 +107,7 @@ func (sim *simulation) bind(pod *corev1.Pod) {
 func (sim *simulation) scheduledReplicas(all []*corev1.Pod, group int) map[string]int {
 	scheduled := map[string]int{}
 	for _, r := range sim.byReplica(all)[group] {
-		if sim.isWhole(r) && len(r.pending()) == 0 {
+		if sim.hasAllPods(r) && len(r.pending()) == 0 {
 			scheduled[r.role]++
 		}
 	}

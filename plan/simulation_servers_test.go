@@ -45,7 +45,7 @@ func sharesCache(a, b *corev1.Pod) bool {
 
 // lacksPartner reports whether a prefill or decode entry Pod needs a server of the other role, and its group has such
 // servers, but only with other weights. complete contains the entry Pods of the complete role replicas.
-func (sim *simulation) lacksPartner(ms *workloadv1alpha1.ModelServing, p *corev1.Pod, whole []*corev1.Pod) bool {
+func (sim *simulation) lacksPartner(ms *workloadv1alpha1.ModelServing, p *corev1.Pod, complete []*corev1.Pod) bool {
 	roles := prefilldecode.Of(ms)
 	other := map[string]string{roles.PrefillRole: roles.DecodeRole, roles.DecodeRole: roles.PrefillRole}[originalLabel(p, names.LabelRole)]
 	if other == "" || !sim.isNeeded(ms, other) {
@@ -55,7 +55,7 @@ func (sim *simulation) lacksPartner(ms *workloadv1alpha1.ModelServing, p *corev1
 		return groupOf(q) == groupOf(p) && originalLabel(q, names.LabelRole) == other
 	}
 	isPartner := func(q *corev1.Pod) bool { return isCandidate(q) && sharesCache(p, q) }
-	return slices.ContainsFunc(whole, isCandidate) && !slices.ContainsFunc(whole, isPartner)
+	return slices.ContainsFunc(complete, isCandidate) && !slices.ContainsFunc(complete, isPartner)
 }
 
 // hasTwoWeights reports whether the Pods in a group of a prefill/decode model load different weights from each other or
@@ -97,7 +97,7 @@ func (sim *simulation) isStrandedWithout(s *state.Snapshot, pod *corev1.Pod, gon
 	if other == "" || !hasTwoWeights(s.ModelServing, s.Pods, groupOf(pod)) {
 		return false
 	}
-	entry := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return isEntry(p) && unitOf(p) == unitOf(pod) })
+	entry := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return isEntry(p) && replicaKeyOf(p) == replicaKeyOf(pod) })
 	staying := sim.capacityOf(s.ModelServing, s.Pods, gone).entries
 	return entry >= 0 && !slices.ContainsFunc(staying, func(p *corev1.Pod) bool {
 		return groupOf(p) == groupOf(pod) && originalLabel(p, names.LabelRole) == other && sharesCache(p, s.Pods[entry])
@@ -111,13 +111,13 @@ func hasSplitGroup(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod) bool {
 // checkPrefillDecodePairs checks a plan for a prefill/decode model with two sets of weights, against the Pods that the
 // pass could see. The status must not count a group that cannot respond. In a group that keeps serving, the rollout
 // must not stop more working servers than their role's budget allows.
-func (sim *simulation) checkAnswers(p *pass) {
+func (sim *simulation) checkPrefillDecodePairs(p *pass) {
 	ms, planned := p.withoutCanceledSteps(), &p.plan.Status
 	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation {
 		return
 	}
 	after := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isStopping(planned, pod) })
-	for g := range after.whole {
+	for g := range after.complete {
 		if !hasTwoWeights(ms, p.snapshot.Pods, g) {
 			continue
 		}
@@ -226,7 +226,7 @@ func (sim *simulation) isChargedToGroups(p *pass, g int) bool {
 		return isStopping(&p.plan.Status, pod) || sim.isEvicted(p.snapshot.ModelServing, pod)
 	})
 	replicas, _, maxUnavailable := budget(&p.snapshot.ModelServing.Spec)
-	return !stable[member{0, g}] && len(stable) >= replicas-maxUnavailable
+	return !stable[unitID{0, g}] && len(stable) >= replicas-maxUnavailable
 }
 
 var servedNames = []string{"first", "second", "third"}

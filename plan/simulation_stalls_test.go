@@ -18,7 +18,7 @@ import (
 func (sim *simulation) unblocksRollout(p *pass, pod *corev1.Pod) bool {
 	ms, planned := p.snapshot.ModelServing, &p.plan.Status
 	inUnit := func(other *corev1.Pod) bool {
-		return groupOf(other) == groupOf(pod) && (!byRole(&ms.Spec) || unitOf(other) == unitOf(pod))
+		return groupOf(other) == groupOf(pod) && (!byRole(&ms.Spec) || replicaKeyOf(other) == replicaKeyOf(pod))
 	}
 	failsRequests := slices.ContainsFunc(p.snapshot.Pods, func(other *corev1.Pod) bool { return inUnit(other) && p.failsRequests(other) })
 	if !failsRequests || meta.IsStatusConditionTrue(planned.Conditions, workloadv1alpha1.ConditionRolloutStalled) {
@@ -40,7 +40,7 @@ func (sim *simulation) expectsCapacity(p *pass) bool {
 	isPending := func(pod *corev1.Pod) bool { return !isReady(pod) || p.isFresh(pod) }
 	for _, replicas := range sim.byReplica(p.snapshot.Pods) {
 		for _, r := range replicas {
-			if sim.isWhole(r) && slices.ContainsFunc(r.pods, isPending) && !slices.ContainsFunc(r.pods, isStuck) {
+			if sim.hasAllPods(r) && slices.ContainsFunc(r.pods, isPending) && !slices.ContainsFunc(r.pods, isStuck) {
 				return true
 			}
 		}

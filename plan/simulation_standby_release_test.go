@@ -23,15 +23,15 @@ func hasBeenReadyFor(p *corev1.Pod, seconds int32, now time.Time) bool {
 
 // checkBlocksNothing checks, at rest, that a group or role replica on a terminating node does not occupy capacity or
 // surge that something else is waiting for, once its replacement is available.
-func (sim *simulation) checkBlocksNothing(s workloadv1alpha1.StandInStatus, standIn, original []*corev1.Pod) {
+func (sim *simulation) checkBlocksNothing(s workloadv1alpha1.StandInStatus, replacement, original []*corev1.Pod) {
 	ms := sim.modelServing()
 	isUnfit := func(p *corev1.Pod) bool {
 		return !hasBeenReadyFor(p, ms.Spec.MinReadySeconds, sim.now) || sim.isOnTerminatingNode(p) || sim.isFrozen(p) || sim.isEvicted(ms, p)
 	}
-	if len(standIn) < len(original) || slices.ContainsFunc(standIn, isUnfit) {
+	if len(replacement) < len(original) || slices.ContainsFunc(replacement, isUnfit) {
 		return
 	}
-	if sim.turn == "release" && ms.Spec.GatewayRef != nil {
+	if sim.swapState == "release" && ms.Spec.GatewayRef != nil {
 		sim.violate("standby blocks: another model waits for the capacity of Pod %s", original[0].Name)
 	}
 	role := names.RoleOf(s.RoleID)
@@ -55,8 +55,8 @@ func (sim *simulation) checkBlocksNothing(s workloadv1alpha1.StandInStatus, stan
 // to that original.
 func (sim *simulation) isInReplacement(p *corev1.Pod) bool {
 	return slices.ContainsFunc(sim.modelServing().Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
-		standIn, original := sim.replacementPods(s)
-		return s.Node != "" && slices.Contains(slices.Concat(standIn, original), p)
+		replacement, original := sim.replacementPods(s)
+		return s.Node != "" && slices.Contains(slices.Concat(replacement, original), p)
 	})
 }
 
@@ -70,7 +70,7 @@ func (sim *simulation) awaitsRollout(p *corev1.Pod) bool {
 // checkStandbyReleases checks that a working group or role replica on a terminating node is deleted only if its
 // replacement has at least as many available role replicas. isDismissed selects the Pods that the pass begins to delete
 // in favor of a replacement. A rollout step in the same pass is checked against its own budget instead.
-func (sim *simulation) checkReleases(p *pass, isDismissed func(*corev1.Pod) bool) {
+func (sim *simulation) checkStandbyReleases(p *pass, isDismissed func(*corev1.Pod) bool) {
 	ms, all := p.snapshot.ModelServing, p.snapshot.Pods
 	hasNotice := func(pod *corev1.Pod) bool {
 		node := p.snapshot.Nodes[pod.Spec.NodeName]
@@ -85,7 +85,7 @@ func (sim *simulation) checkReleases(p *pass, isDismissed func(*corev1.Pod) bool
 				sim.replicaPosition(other) == sim.replicaPosition(pod)
 		})
 		leaving := podsWhere(inPosition, func(other *corev1.Pod) bool {
-			return groupOf(other) == groupOf(pod) && (!byRole(&ms.Spec) || unitOf(other) == unitOf(pod))
+			return groupOf(other) == groupOf(pod) && (!byRole(&ms.Spec) || replicaKeyOf(other) == replicaKeyOf(pod))
 		})
 		isBroken := slices.ContainsFunc(leaving, func(other *corev1.Pod) bool { return !isReady(other) || other.DeletionTimestamp != nil })
 		// A replacement is no longer needed once the original keeps its nodes.
@@ -195,7 +195,7 @@ const releasesStandby = "a standby replica is released"
 
 func runStandbyReleases(g *generator) ([]string, error) {
 	g.faults = false
-	c := &standInCluster{g: g}
+	c := &replacementCluster{g: g}
 	c.scriptedCluster = newScriptedCluster(fmt.Sprintf("cluster type=%s recovery=%s replicas=%d roles=a:%s minReady=%s route=30",
 		g.Pick("group", "role"), g.Pick("RoleRecreate", "None"), 1+g.IntN(3), g.Pick("1:0", "2:0", "3:0", "2:1"), g.Pick("0", "20")))
 	err := runGuarded(c.simulation, c.playReleases)
@@ -205,7 +205,7 @@ func runStandbyReleases(g *generator) ([]string, error) {
 	return c.script, err
 }
 
-func (c *standInCluster) playReleases() {
+func (c *replacementCluster) playReleases() {
 	surge, unavailable, partition := "set maxSurge ", "set maxUnavailable 0", "set partition "
 	if byRole(&c.modelServing().Spec) {
 		surge, unavailable, partition = "set roleMaxSurge a ", "set roleMaxUnavailable a 0", "set rolePartition a "

@@ -27,7 +27,7 @@ func (sim *simulation) isOnTerminatingNode(p *corev1.Pod) bool {
 
 // replacementPods returns the Pods of the replacement s, and the Pods of the group or role replica that it replaces. It
 // leaves out Pods that are being removed.
-func (sim *simulation) replacementPods(s workloadv1alpha1.StandInStatus) (standIn, original []*corev1.Pod) {
+func (sim *simulation) replacementPods(s workloadv1alpha1.StandInStatus) (replacement, original []*corev1.Pod) {
 	status := &sim.modelServing().Status
 	for _, p := range sim.ownedPods() {
 		_, role, ordinal, _, _ := names.ParsePod(modelServingName, p.Name)
@@ -35,13 +35,13 @@ func (sim *simulation) replacementPods(s workloadv1alpha1.StandInStatus) (standI
 		switch {
 		case isRemoving(status, p):
 		case group == s.Group && (s.RoleID == "" || roleID == s.RoleID):
-			standIn = append(standIn, p)
+			replacement = append(replacement, p)
 		case s.RoleID == "" && sim.positionOf(groupOf(p), "", groupOf(p)) == int(s.Position),
 			group == s.Group && role == names.RoleOf(s.RoleID) && sim.positionOf(groupOf(p), roleID, ordinal) == int(s.Position):
 			original = append(original, p)
 		}
 	}
-	return standIn, original
+	return replacement, original
 }
 
 // checkStandbyAtRest checks that a replica on a terminating node does not receive new requests once its replacement
@@ -57,18 +57,18 @@ func (sim *simulation) checkStandbyAtRest() {
 	}
 	unexplained := podsWhere(sim.ownedPods(), isStandby)
 	for _, s := range ms.Status.StandIns {
-		standIn, original := sim.replacementPods(s)
+		replacement, original := sim.replacementPods(s)
 		if s.Node == "" || !slices.ContainsFunc(original, sim.isOnTerminatingNode) {
 			continue
 		}
-		sim.checkBlocksNothing(s, standIn, original)
-		if len(podsWhere(original, isStandby)) <= len(podsWhere(standIn, serves)) {
+		sim.checkBlocksNothing(s, replacement, original)
+		if len(podsWhere(original, isStandby)) <= len(podsWhere(replacement, serves)) {
 			unexplained = slices.DeleteFunc(unexplained, func(p *corev1.Pod) bool { return slices.Contains(original, p) && !hasLabel(p) })
 		}
 		isUnfit := func(p *corev1.Pod) bool { return !isReady(p) || sim.isOnTerminatingNode(p) || sim.isFrozen(p) }
-		isReplaced := len(standIn) >= len(original) && !slices.ContainsFunc(standIn, isUnfit) && slices.ContainsFunc(standIn, serves)
+		isReplaced := len(replacement) >= len(original) && !slices.ContainsFunc(replacement, isUnfit) && slices.ContainsFunc(replacement, serves)
 		if i := slices.IndexFunc(original, hasLabel); isReplaced && i >= 0 {
-			sim.violate("request for a terminating node: Pod %s gets it, although Pod %s replaces it", original[i].Name, standIn[0].Name)
+			sim.violate("request for a terminating node: Pod %s gets it, although Pod %s replaces it", original[i].Name, replacement[0].Name)
 		}
 	}
 	for _, p := range unexplained {
@@ -135,7 +135,7 @@ func TestStandbyInPairs(t *testing.T) { runGenerator(t) }
 
 func runStandbyInPairs(g *generator) ([]string, error) {
 	g.faults = false
-	c := &standInCluster{g: g}
+	c := &replacementCluster{g: g}
 	header := fmt.Sprintf("cluster type=%s recovery=%s replicas=%d roles=a:%s,b:%s route=30 prefill=b",
 		g.Pick("group", "role"), g.Pick("RoleRecreate", "None"), 1+g.IntN(2), g.Pick("1:0", "2:0", "1:1"), g.Pick("1:0", "2:0"))
 	c.scriptedCluster = newScriptedCluster(header)
@@ -143,7 +143,7 @@ func runStandbyInPairs(g *generator) ([]string, error) {
 	return c.script, err
 }
 
-func (c *standInCluster) playNotices() {
+func (c *replacementCluster) playNotices() {
 	if byRole(&c.modelServing().Spec) {
 		c.do("set roleMaxSurge a 1", "set roleMaxSurge b 1")
 	} else {

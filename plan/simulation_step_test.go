@@ -158,14 +158,14 @@ func (sim *simulation) step(line string) {
 	case "listen":
 		sim.listen(f[1])
 	case "turn":
-		sim.turn = f[1]
+		sim.swapState = f[1]
 		sim.manager.trigger()
 	case "check-withheld":
 		sim.run(sim.collectGarbage, sim.checkWithheld)
 	case "heal":
 		clear(sim.sickPods)
 	case "check-proofs":
-		sim.checksProofs = len(sim.releases.proven) > 0
+		sim.checksProofs = len(sim.versionHistory.proven) > 0
 	case "gpus":
 		sim.gpus = number(f[1])
 	case "expect":
@@ -224,7 +224,7 @@ func (sim *simulation) step(line string) {
 			sim.recordLimitChanges(sim.modelServing(), ms)
 		})
 	default:
-		if !sim.standInStep(f) && !sim.departureStep(f) && !sim.gatewayStep(f) {
+		if !sim.replacementStep(f) && !sim.nodeDisruptionStep(f) && !sim.gatewayStep(f) {
 			sim.podStep(f)
 		}
 	}
@@ -281,7 +281,7 @@ func (sim *simulation) recreateModelServing() {
 	sim.createObject(fresh)
 	sim.groups = map[int]*groupRecord{}
 	sim.failures = newFailures()
-	clear(sim.releases.doubtful)
+	clear(sim.versionHistory.broken)
 	clear(sim.limitsChangedIn)
 	sim.templates = map[string]decodedRevision{}
 }

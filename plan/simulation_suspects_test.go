@@ -11,11 +11,11 @@ import (
 
 // reportSuspect lets the Gateway report enough failed requests to blame a single Pod of the revision that it is
 // analyzing. It does nothing if pod is nil or cannot be blamed (see canBeSuspect).
-func (sim *simulation) suspect(pod *corev1.Pod) {
+func (sim *simulation) reportSuspect(pod *corev1.Pod) {
 	if pod == nil || !sim.canBeSuspect(pod) {
 		return
 	}
-	sim.contradict()
+	sim.reportFailingRevision()
 	sim.gateway.failure.Suspects = []podreport.Suspect{{Pod: podreport.Key(pod), Requests: 5, NewPodFailures: 5}}
 	sim.reportRequests()
 }
@@ -29,7 +29,7 @@ func (sim *simulation) canBeSuspect(pod *corev1.Pod) bool {
 // isSuspect reports whether the pass blames a Pod's role replica for failed requests.
 func (p *pass) isSuspect(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(p.snapshot.Pods, func(entry *corev1.Pod) bool {
-		return podreport.IsSuspect(p.plan.Status.JudgedRevisions, entry) && entry.DeletionTimestamp == nil && unitOf(entry) == unitOf(pod)
+		return podreport.IsSuspect(p.plan.Status.JudgedRevisions, entry) && entry.DeletionTimestamp == nil && replicaKeyOf(entry) == replicaKeyOf(pod)
 	})
 }
 

@@ -25,22 +25,22 @@ import (
 
 // observeSwapState adds model swapping to a snapshot after a "turn" step. It gives the model yieldSeconds, and gives
 // its HTTPRoute the conditions that the control plane would report in that state.
-func (sim *simulation) observeTurn(s *state.Snapshot) {
-	if sim.turn == "" || s.ModelServing.Spec.GatewayRef == nil {
+func (sim *simulation) observeSwapState(s *state.Snapshot) {
+	if sim.swapState == "" || s.ModelServing.Spec.GatewayRef == nil {
 		return
 	}
 	if service := s.Route.Service; service != nil && !s.Route.Owner.Owns(service) {
 		return // A model has no route while another owner has the name of its Service.
 	}
 	s.Route.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 30}
-	said := []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
-	switch sim.turn {
+	conditions := []metav1.Condition{{Type: names.ConditionIdle, Status: metav1.ConditionFalse}}
+	switch sim.swapState {
 	case "sleep":
-		said[0].Status = metav1.ConditionTrue
+		conditions[0].Status = metav1.ConditionTrue
 	case "withhold":
-		said = append(said, *swapstate.State{Withholds: true}.Condition())
+		conditions = append(conditions, *swapstate.State{Withholds: true}.Condition())
 	case "release":
-		said = append(said, *swapstate.State{StandbyNeeded: time.Unix(1, 0)}.Condition())
+		conditions = append(conditions, *swapstate.State{StandbyNeeded: time.Unix(1, 0)}.Condition())
 	}
 	r := s.Route.HTTPRoute.DeepCopy()
 	if r == nil {
@@ -49,7 +49,7 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 	// An update of the route stores the conditions from an earlier step, so remove them first.
 	r.Status.Parents = slices.DeleteFunc(r.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.Conditions[0].Type == names.ConditionIdle })
 	r.Status.Parents = append(r.Status.Parents, gatewayv1.RouteParentStatus{
-		ParentRef: r.Spec.ParentRefs[0], ControllerName: sim.controller, Conditions: said,
+		ParentRef: r.Spec.ParentRefs[0], ControllerName: sim.controller, Conditions: conditions,
 	})
 	s.Route.HTTPRoute = r
 }
@@ -59,7 +59,7 @@ func (sim *simulation) observeTurn(s *state.Snapshot) {
 // rules.
 func (sim *simulation) checkWithheld() {
 	ms := sim.modelServing()
-	if sim.turn != "withhold" || ms.Status.Turn == nil {
+	if sim.swapState != "withhold" || ms.Status.Turn == nil {
 		return
 	}
 	withheld := ms.Status.Turn.Withheld
@@ -228,7 +228,7 @@ func runWithholding(g *generator) ([]string, error) {
 			return "turn withhold"
 		case n < 8:
 			return "turn awake"
-		case n < 10 && sim.turn == "withhold" && sim.quota == 0 && !sim.hasForeignPod():
+		case n < 10 && sim.swapState == "withhold" && sim.quota == 0 && !sim.hasForeignPod():
 			return "check-withheld"
 		default:
 			return next(sim)

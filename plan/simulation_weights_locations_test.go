@@ -88,13 +88,13 @@ func (sim *simulation) endFetches(succeed bool) {
 
 // checkWeightsLocation checks that a new Pod has a download init container exactly if it does not use a claim, requests
 // disk space for weights that it stores itself, and prefers only nodes that have its files.
-func (sim *simulation) checkPlace(pod *corev1.Pod, w *workloadv1alpha1.WeightsSpec) {
+func (sim *simulation) checkWeightsLocation(pod *corev1.Pod, w *workloadv1alpha1.WeightsSpec) {
 	fetch := initcontainer.Of(&pod.Spec)
 	if (fetch == nil) != (w.ClaimName != "") {
 		sim.violate("wrong place: Pod %s has the init containers %v for %+v", pod.Name, pod.Spec.InitContainers, w)
 		return
 	}
-	if placeOf(w) == download.ToPod && fetch.Resources.Requests.StorageEphemeral().Value() != simulatedBytes {
+	if locationOf(w) == download.ToPod && fetch.Resources.Requests.StorageEphemeral().Value() != simulatedBytes {
 		sim.violate("no room: Pod %s requests %v", pod.Name, fetch.Resources.Requests)
 	}
 	for _, node := range preferredNodes(pod) {
@@ -115,19 +115,19 @@ func preferredNodes(pod *corev1.Pod) (nodes []string) {
 	return nodes
 }
 
-func placeOf(w *workloadv1alpha1.WeightsSpec) download.Task {
+func locationOf(w *workloadv1alpha1.WeightsSpec) download.Task {
 	return weightsmount.Files{Spec: w}.Request().Task
 }
 
 // checkCommitRelease records the commit that a plan releases for new Pods, if the weights do not use a
 // PersistentVolumeClaim. With hostPath, it checks that the nodes of the Ready Pods already have the files.
-func (sim *simulation) checkRelease(p *pass) {
+func (sim *simulation) checkCommitRelease(p *pass) {
 	w, records := p.snapshot.ModelServing.Spec.Weights, p.plan.Status.Weights
 	if w == nil || w.ClaimName != "" || p.plan.Status.ObservedGeneration != p.snapshot.ModelServing.Generation || records[0].Commit == "" {
 		return
 	}
 	folder := download.Path(w.Model, records[0].Commit, nil)
-	if released := string(placeOf(w)) + ":" + folder; !slices.Contains(sim.volume.folders, released) {
+	if released := string(locationOf(w)) + ":" + folder; !slices.Contains(sim.volume.folders, released) {
 		sim.volume.folders = append(sim.volume.folders, released)
 		for _, pod := range p.snapshot.Pods {
 			if w.HostPath != "" && isReady(pod) && !slices.Contains(sim.disks.folders, pod.Spec.NodeName+"/"+folder) {
@@ -141,17 +141,17 @@ func (sim *simulation) checkRelease(p *pass) {
 // locations: a PersistentVolumeClaim, the Pod and the node.
 func TestSimulationWithPlaces(t *testing.T) { runGenerator(t) }
 
-func runWithPlaces(g *generator) ([]string, error) {
+func runWithWeightsLocations(g *generator) ([]string, error) {
 	header, next, length := g.cluster()
 	steps, random := withWeights(g.seed, next), rand.New(rand.NewPCG(g.seed, 64))
-	withPlaces := func(sim *simulation) string {
+	withLocations := func(sim *simulation) string {
 		step := steps(sim)
 		if strings.HasPrefix(step, "set weights") && !strings.HasSuffix(step, "none") {
 			return step + []string{"", "@pod", "@node", "@node"}[random.IntN(4)]
 		}
 		return step
 	}
-	return runSteps(header, withPlaces, length)
+	return runSteps(header, withLocations, length)
 }
 
 // TestWeightsWithoutAClaim runs each script with the weights in the Pods and on the nodes, under both rollout types.

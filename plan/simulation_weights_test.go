@@ -36,7 +36,7 @@ type volume struct {
 
 func (v *volume) has(w *workloadv1alpha1.WeightsSpec) bool {
 	return w == nil || slices.ContainsFunc(v.folders, func(f string) bool {
-		return strings.HasPrefix(f, string(placeOf(w))+":") && strings.Contains(f, strings.ReplaceAll(w.Model, "/", "--"))
+		return strings.HasPrefix(f, string(locationOf(w))+":") && strings.Contains(f, strings.ReplaceAll(w.Model, "/", "--"))
 	})
 }
 
@@ -128,9 +128,9 @@ func (sim *simulation) checkWeights(o action.Object) {
 	if !isPod || t.Weights == nil {
 		return
 	}
-	sim.checkPlace(pod, t.Weights)
+	sim.checkWeightsLocation(pod, t.Weights)
 	path := modelPath(pod)
-	if !slices.Contains(sim.volume.folders, string(placeOf(t.Weights))+":"+strings.TrimPrefix(path, weightsmount.ClaimPath+"/")) {
+	if !slices.Contains(sim.volume.folders, string(locationOf(t.Weights))+":"+strings.TrimPrefix(path, weightsmount.ClaimPath+"/")) {
 		sim.violate("wrong path: Pod %s gets %q, and the volume has %v", pod.Name, path, sim.volume.folders)
 	}
 	for _, other := range sim.ownedPods() {
@@ -142,7 +142,7 @@ func (sim *simulation) checkWeights(o action.Object) {
 
 // checkWeightsGate checks that a plan does not advance a rollout whose weights are not available yet.
 func (sim *simulation) checkWeightsGate(p *pass) {
-	sim.checkRelease(p)
+	sim.checkCommitRelease(p)
 	ms, planned := p.snapshot.ModelServing, &p.plan.Status
 	if sim.volume.has(ms.Spec.Weights) || planned.ObservedGeneration != ms.Generation {
 		return

@@ -30,7 +30,7 @@ func (a acceptor) Accept() (net.Conn, error) {
 		}
 		c, ok := s.limits.conns.add(conn)
 		if !ok {
-			s.refuse(c, s.limits.tooManyConns)
+			s.reject(c, s.limits.tooManyConns)
 			continue
 		}
 		if s.options.ProxyProtocol && s.trust.Allows(c.peer) {
@@ -65,7 +65,7 @@ func (s *server) acceptProxied(c *clientConn) {
 	}
 	header, err := proxyproto.Read(reader)
 	if err != nil {
-		s.refuse(c, fmt.Errorf("%w: %w", errProxyHeader, err))
+		s.reject(c, fmt.Errorf("%w: %w", errProxyHeader, err))
 		return
 	}
 	_ = c.SetReadDeadline(time.Time{})
@@ -80,7 +80,7 @@ func (s *server) acceptProxied(c *clientConn) {
 }
 
 // reject logs and counts a rejected connection, and closes it.
-func (s *server) refuse(c *clientConn, err error) {
+func (s *server) reject(c *clientConn, err error) {
 	s.write(s.log("TCP", s.config.Load().listener, c.peerText), err)
 	_ = c.Close() // Nothing was sent, so nothing can be lost.
 }
@@ -94,7 +94,7 @@ func (s *server) track(conn net.Conn, state http.ConnState) {
 	case http.StateActive:
 		c.endHeaders()
 	case http.StateIdle:
-		c.awaitsRequest()
+		c.markIdle()
 	case http.StateHijacked:
 		s.connections.Add(-1)
 	case http.StateClosed:
@@ -111,7 +111,7 @@ func (s *server) logUnhandled(c *clientConn) {
 	var f *request.Error
 	switch read := c.read.Load(); {
 	case c.surplus.Load():
-		s.refuse(c, s.limits.tooManyConns)
+		s.reject(c, s.limits.tooManyConns)
 		return
 	case c.overBudget.Load():
 		f = errHeaderBudget

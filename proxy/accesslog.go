@@ -21,7 +21,7 @@ type AccessLog struct {
 
 const (
 	// maxPendingBytes is the size of the unwritten log lines at which further lines are dropped.
-	maxWaiting = 4 << 20
+	maxPendingBytes = 4 << 20
 	// maxField is the length in bytes at which client-controlled fields are truncated.
 	maxField = 2 << 10
 	// writeInterval is how long lines are batched before they are written. Writing each line separately would reduce
@@ -46,7 +46,7 @@ func (l *AccessLog) add(r *accesslog.Record) bool {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.lines.Len() >= maxWaiting {
+	if l.lines.Len() >= maxPendingBytes {
 		return false
 	}
 	l.lines.Write(r.AppendLine(l.lines.AvailableBuffer()))

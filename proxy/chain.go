@@ -76,7 +76,7 @@ func (p *Proxy) newChain() middleware.Chain {
 		{Middleware: middleware.Func(keepalive.Middleware), For: middleware.Forwarded}, // Any later middleware can make the request wait.
 		{Middleware: concurrencylimit.New(queues), For: middleware.Forwarded},
 		{Middleware: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: middleware.Forwarded},
-		{Middleware: queueing.ActivateAliasMembers(p.sleepers), For: middleware.Balanced}, // Runs after the limits, so that a rejected request does not activate a model.
+		{Middleware: queueing.ActivateAliasMembers(p.coldStarts), For: middleware.Balanced}, // Runs after the limits, so that a rejected request does not activate a model.
 		{Middleware: middleware.Func(timeout.Middleware), For: middleware.Forwarded, Filter: knownfilters.Timeout},
 		{Middleware: fallback.ToServices(p.providers), For: middleware.Balanced},
 
@@ -99,7 +99,7 @@ func (p *Proxy) newChain() middleware.Chain {
 		{Middleware: readprompt.New(p.policies), For: middleware.Forwarded},
 		{Middleware: middleware.Func(dataparallelrank.Middleware), For: middleware.Forwarded},
 		{Middleware: middleware.Func(prefill.Middleware), For: middleware.Forwarded},
-		{Middleware: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: middleware.Forwarded},
+		{Middleware: queueing.New(queues, p.coldStarts, p.upstream.Load(), o.Registry), For: middleware.Forwarded},
 		{Middleware: auditing.Admit(p.audit), For: middleware.Forwarded | middleware.Fallback}, // No backend receives a request before this step.
 		{Middleware: mirror.New(models), For: middleware.Balanced, Filter: knownfilters.Mirror},
 		{Middleware: middleware.Func(retry.Middleware), For: middleware.Forwarded, Filter: knownfilters.Retry},

@@ -93,7 +93,7 @@ func (c *clientConn) endHeaders() {
 }
 
 // markIdle records that all responses are complete, and resets the header counters for the next request.
-func (c *clientConn) awaitsRequest() {
+func (c *clientConn) markIdle() {
 	c.read.Store(0)
 	c.lines.Store(0)
 	c.timedOut.Store(false)

@@ -40,8 +40,8 @@ type connSet struct {
 
 // connSetEntry is the state that a connSet keeps for each connection.
 type connSetEntry struct {
-	set   *connSet
-	claim fairshare.Reservation
+	set         *connSet
+	reservation fairshare.Reservation
 	// surplus is true if the connection arrived over the limit and has not been given a slot since. countsAsSurplus is
 	// the same, except that it also becomes false when the connection is closed.
 	surplus, countsAsSurplus atomic.Bool
@@ -62,17 +62,17 @@ type connSetEntry struct {
 // add wraps conn in a clientConn, which counts toward the connection limit until it is closed. If ok is false, the
 // caller must close it immediately.
 func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
-	for idle := s.dispensable(); idle != nil; idle = s.dispensable() {
+	for idle := s.idleToClose(); idle != nil; idle = s.idleToClose() {
 		s.remove(idle)
 		_ = idle.Close() // The client can open a new connection.
 	}
 	c = &clientConn{Conn: conn, direct: tcpconn.Direct(conn)}
 	c.setPeer(conn.RemoteAddr())
-	c.set, c.claim = s, s.pool.NewReservation(fairshare.Owner{}, c)
+	c.set, c.reservation = s, s.pool.NewReservation(fairshare.Owner{}, c)
 	// Protect the connection from eviction until its first request, because until then the client could not be told why
 	// it was closed. The header timeout limits that period.
-	c.claim.SetState(fairshare.Protected)
-	if fits := c.claim.TryGrow(1); fits {
+	c.reservation.SetState(fairshare.Protected)
+	if fits := c.reservation.TryGrow(1); fits {
 		return c, true
 	}
 	c.surplus.Store(true)
@@ -90,7 +90,7 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 
 // idleToClose returns the longest-idle connection if the pool is full and that connection has been idle for at least
 // minIdle. Otherwise it returns nil.
-func (s *connSet) dispensable() *clientConn {
+func (s *connSet) idleToClose() *clientConn {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if oldest := s.idle.Front(); oldest != nil && !s.pool.HasCapacity(1) {
@@ -111,11 +111,11 @@ func (s *connSet) setIdle(c *clientConn, idle bool) {
 	switch {
 	case idle && !c.surplus.Load() && !c.closed.Load():
 		c.idle, c.idleSince = s.idle.PushBack(c), time.Now()
-		c.claim.SetState(fairshare.Idle)
+		c.reservation.SetState(fairshare.Idle)
 	case c.shared:
-		c.claim.SetState(fairshare.Protected)
+		c.reservation.SetState(fairshare.Protected)
 	default:
-		c.claim.SetState(fairshare.Busy)
+		c.reservation.SetState(fairshare.Busy)
 	}
 }
 
@@ -123,7 +123,7 @@ func (s *connSet) setIdle(c *clientConn, idle bool) {
 func (s *connSet) remove(c *clientConn) {
 	s.setIdle(c, false)
 	s.endSurplus(c)
-	c.claim.Shrink(1)
+	c.reservation.Shrink(1)
 }
 
 func (s *connSet) endSurplus(c *clientConn) {
@@ -139,22 +139,22 @@ func (s *connSet) count() int { return int(s.pool.Used()) }
 func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	var nobody fairshare.Owner
-	if owner == c.owner || owner == nobody || c.shared {
+	var noOwner fairshare.Owner
+	if owner == c.owner || owner == noOwner || c.shared {
 		return true
 	}
-	if c.http2.Load() && c.owner != nobody {
+	if c.http2.Load() && c.owner != noOwner {
 		// Evicting this connection would end other teams' streams. The pool of open requests still limits each team.
 		c.shared = true
-		c.claim.SetState(fairshare.Protected)
+		c.reservation.SetState(fairshare.Protected)
 		return true
 	}
 	c.owner = owner
-	return c.claim.MoveTo(owner)
+	return c.reservation.MoveTo(owner)
 }
 
 // setRequest records the request that must be ended if the connection is evicted. It does nothing for HTTP/2.
-func (c *clientConn) serves(request *pooledResources) {
+func (c *clientConn) setRequest(request *pooledResources) {
 	if !c.http2.Load() {
 		c.request.Store(request)
 	}
@@ -166,12 +166,12 @@ func (c *clientConn) assign(owner fairshare.Owner) bool {
 	if !fits || !c.surplus.Load() {
 		return fits
 	}
-	if grown := c.claim.Grow(1); !grown {
+	if grown := c.reservation.Grow(1); !grown {
 		return false
 	}
 	// In the meantime, another HTTP/2 stream may have obtained the slot, or the connection may have been closed.
 	if isFirst := c.surplus.Swap(false); !isFirst || c.closed.Load() {
-		c.claim.Shrink(1)
+		c.reservation.Shrink(1)
 	}
 	c.set.endSurplus(c)
 	return true

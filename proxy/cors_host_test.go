@@ -117,7 +117,7 @@ func TestPagesOnAHostOfModels(t *testing.T) {
 		}
 	}
 	// These stand for requests that have all places, and for those past the limit whose bodies are being read.
-	others := b.limits.places.NewReservation(fairshare.Owner{}, nil)
+	others := b.limits.requestPool.NewReservation(fairshare.Owner{}, nil)
 	gangwaytesting.Eventually(t, "the places are taken", func(context.Context) error {
 		return gangwaytesting.Equal(true, others.Grow(int64(b.limits.conns.limit*15/16)))
 	})

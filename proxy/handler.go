@@ -28,11 +28,11 @@ type exchange struct {
 	out    responder
 	// upload is nil if the request has no body.
 	upload *upload
-	claims pooledResources
+	pooled pooledResources
 	// body is the response body. readAhead wraps it once the body may be read ahead of a slow client, and is nil until
 	// then.
-	body   responseBody
-	answer *readahead.Reader
+	body      responseBody
+	readAhead *readahead.Reader
 	// stream tracks the events that are sent to the client. It is nil unless the response may be a model's stream.
 	stream *clientstream.Writer
 	// keepAlives is nil unless keep-alives are enabled for the request. While it runs, it has exclusive access to out
@@ -71,7 +71,7 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	s.requests.Add(1)
 	s.limits.requests.Add(1)
 	e := &exchange{server: s, conn: connOf(r)}
-	e.claims = pooledResources{limits: s.limits, conn: e.conn}
+	e.pooled = pooledResources{limits: s.limits, conn: e.conn}
 	e.conn.received(r)
 	e.out = newResponder(&e.req, w, r, e.conn.outer, s.options.BodyTimeout)
 
@@ -95,7 +95,7 @@ func (e *exchange) end() {
 	// The deadline limits the writes that net/http makes after the handler returns.
 	e.out.setDeadline()
 	e.server.limits.conns.headers.charge(&e.charged, 0)
-	e.claims.close()
+	e.pooled.close()
 	if e.keptAlive {
 		e.server.keptAlive.Add(-1)
 	}
@@ -115,31 +115,31 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	}
 	if r.ContentLength != 0 {
 		e.upload = newUpload(r, &e.out, e.server.limits)
-		req.Body.Upload, e.claims.upload = e.upload, e.upload
+		req.Body.Upload, e.pooled.upload = e.upload, e.upload
 	}
 	// Respond to CORS preflights before the limits apply. A browser hides a rejected preflight from the page, and the
 	// response is as cheap as a rejection.
-	var preflightAnswer http.Header
+	var preflightHeaders http.Header
 	if routing.IsPreflight(r) {
-		preflightAnswer = modelrouter.AllowedByFilters(req, routes, r)
+		preflightHeaders = modelrouter.AllowedByFilters(req, routes, r)
 	}
-	if modelrouter.IsFinal(req, preflightAnswer) {
-		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
+	if modelrouter.IsFinal(req, preflightHeaders) {
+		return req.Reply(http.StatusOK, preflightHeaders, ""), nil
 	}
 
 	defer req.ReleaseBody()
 	err := e.server.limits.admit(e, r)
 	if err == nil {
-		err = e.claims.open(req)
-		defer e.claims.responseBegins()
+		err = e.pooled.open(req)
+		defer e.pooled.responseBegins()
 	}
 	r = r.WithContext(req.Context) // Use a copy, because net/http still needs the original request.
 	if err == nil {
 		err = e.receiveBody(r)
 	}
 	switch {
-	case err != nil && preflightAnswer != nil:
-		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
+	case err != nil && preflightHeaders != nil:
+		return req.Reply(http.StatusOK, preflightHeaders, ""), nil
 	case err != nil:
 		modelrouter.AllowPage(req, routes, r)
 		return nil, err
@@ -147,7 +147,7 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 		modelrouter.AllowPage(req, routes, r)
 		return req.ReplyError(unmatched), nil
 	}
-	return e.passLinks(c, routes, r)
+	return e.runMiddleware(c, routes, r)
 }
 
 // handle passes a request through its route's middleware. On a host that serves several models, it first selects the

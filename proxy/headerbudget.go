@@ -12,7 +12,7 @@ const (
 	// of short headers fit within one request's size limit.
 	lineCost = 128
 	// headerAllowance is the header memory that every request may use without drawing on the headerBudget.
-	usualHeaders = 32 << 10
+	headerAllowance = 32 << 10
 )
 
 var errHeaderBudget = request.Overloaded(request.LimitHeaderSize, "the gateway has no memory left for large headers; try again, or send smaller ones")
@@ -25,14 +25,14 @@ type headerBudget struct {
 }
 
 func newHeaderBudget(connections int) *headerBudget {
-	return &headerBudget{total: max(int64(connections)*usualHeaders/2, 8<<20)}
+	return &headerBudget{total: max(int64(connections)*headerAllowance/2, 8<<20)}
 }
 
 // charge records that a request's or connection's headers now cost the given number of bytes, and reports whether the
 // budget allows that. Only the excess over headerAllowance counts, and account holds the excess charged so far. A cost
 // of 0 releases it.
 func (b *headerBudget) charge(account *atomic.Int64, cost int64) bool {
-	excess := max(cost-usualHeaders, 0)
+	excess := max(cost-headerAllowance, 0)
 	change := excess - account.Swap(excess)
 	return change == 0 || b.used.Add(change) <= b.total || change < 0
 }

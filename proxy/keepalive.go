@@ -16,7 +16,7 @@ var (
 	errNoStream = &request.Error{
 		Status: http.StatusBadGateway, Code: "no_stream", Message: "the request asked for a stream, but the backend did not respond with one",
 	}
-	errPageRefused = &request.Error{
+	errOriginNotAllowed = &request.Error{
 		Status: http.StatusForbidden, Code: "origin_not_allowed",
 		Message: "the backend does not allow web pages from this origin to read its response; allow the origin on the backend, or add a CORS filter to the route",
 	}
@@ -100,7 +100,7 @@ func (e *exchange) lateFailure(r *http.Response) *inference.Failure {
 	page, allowed := e.keepAlives.Page, r.Header.Get("Access-Control-Allow-Origin")
 	switch {
 	case page != "" && !e.req.Replied && allowed != "*" && allowed != page:
-		return e.withhold(errPageRefused)
+		return e.withhold(errOriginNotAllowed)
 	case r.StatusCode >= http.StatusBadRequest:
 		text, _ := io.ReadAll(io.LimitReader(&e.body, maxLateError)) // If the body cannot be read, the status is informative enough.
 		return inference.ReadError(r.StatusCode, cmp.Or(strings.TrimSpace(string(text)), http.StatusText(r.StatusCode)))

@@ -31,10 +31,10 @@ type limits struct {
 	queues *queue.Queues
 	// readAhead buffers responses for slow clients. It has its own memory budget, so that slow readers cannot make
 	// other requests fail.
-	answers *readahead.Watcher
+	readAhead *readahead.Watcher
 	// requestPool limits the number of open requests. It has the same limit as the connections, and is needed because
 	// one HTTP/2 connection can carry many requests.
-	places *fairshare.Pool
+	requestPool *fairshare.Pool
 	// requests counts all open requests, including any without a slot in requestPool.
 	requests atomic.Int64
 
@@ -50,13 +50,13 @@ func newLimits(o *Options) *limits {
 	queues := queue.New(o.BodyBufferBudget / 2)
 	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, testhooks.Of(o).LacksRules
 	return &limits{
-		maxHeader: o.MaxHeaderSize,
-		maxBody:   o.MaxBodySize,
-		bodies:    body.Budget{Each: o.MaxBufferedBodySize, Total: o.BodyBufferBudget},
-		conns:     connSet{limit: o.MaxConnections, pool: newPlaces(o.MaxConnections), minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
-		queues:    queues,
-		answers:   readahead.NewWatcher(o.BodyBufferBudget / 4),
-		places:    newPlaces(o.MaxConnections),
+		maxHeader:   o.MaxHeaderSize,
+		maxBody:     o.MaxBodySize,
+		bodies:      body.Budget{Each: o.MaxBufferedBodySize, Total: o.BodyBufferBudget},
+		conns:       connSet{limit: o.MaxConnections, pool: newSlotPool(o.MaxConnections), minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
+		queues:      queues,
+		readAhead:   readahead.NewWatcher(o.BodyBufferBudget / 4),
+		requestPool: newSlotPool(o.MaxConnections),
 
 		headersTooLarge: &request.Error{Status: http.StatusRequestHeaderFieldsTooLarge, Code: "headers_too_large", Message: headers, Limit: request.LimitHeaderSize},
 		bodyTooLarge:    request.TooLarge(o.MaxBodySize),
@@ -67,7 +67,7 @@ func newLimits(o *Options) *limits {
 
 // newSlotPool returns a fair-share pool with limit slots, for connections or requests. The last sixteenth is reserved
 // for owners other than the largest.
-func newPlaces(limit int) *fairshare.Pool {
+func newSlotPool(limit int) *fairshare.Pool {
 	return fairshare.New(int64(limit), func(int64) int64 { return int64(limit / 16) })
 }
 

@@ -174,7 +174,7 @@ func TestTooManyConnections(t *testing.T) {
 	b.limits.conns.minIdle = 0
 	b.limits.conns.mu.Unlock()
 	gangwaytesting.Eventually(t, "the first connection is idle", func(context.Context) error {
-		return gangwaytesting.Equal(true, b.limits.conns.dispensable() != nil)
+		return gangwaytesting.Equal(true, b.limits.conns.idleToClose() != nil)
 	})
 	expectStatus(t, b.begin(t, "80", getRoot), 200)
 	if _, err := io.ReadAll(first); err != nil {

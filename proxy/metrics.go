@@ -86,7 +86,7 @@ func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 
 // idleRouteExpiry is how long a route's metric series are kept after its last request. Without expiry, routes that are
 // replaced repeatedly would use more and more memory.
-const idleRoute = time.Hour
+const idleRouteExpiry = time.Hour
 
 // requestCounter is a Prometheus collector that counts responses by HTTPRoute and status code class.
 type requestCounter struct {
@@ -124,7 +124,7 @@ func (c *requestCounter) Collect(out chan<- prometheus.Metric) {
 func (c *requestCounter) collect(out chan<- prometheus.Metric, now time.Time) {
 	c.routes.Range(func(route, value any) bool {
 		r := value.(*responses)
-		if now.Unix()-r.last.Load() > int64(idleRoute.Seconds()) {
+		if now.Unix()-r.last.Load() > int64(idleRouteExpiry.Seconds()) {
 			c.routes.Delete(route)
 			return true
 		}

@@ -30,22 +30,22 @@ func (p *Proxy) observation() observation {
 
 // firstByte records the time to the first byte of a server's response body. The headers are not a useful signal,
 // because model servers send them before they start computing.
-func (s *observation) firstByte(l *accesslog.Record) {
+func (o *observation) firstByte(l *accesslog.Record) {
 	l.FirstByte = l.Age()
-	s.metrics.firstByte.Observe(l.FirstByte)
+	o.metrics.firstByte.Observe(l.FirstByte)
 }
 
 // webSocketOpened finishes a WebSocket's audit record, which would otherwise stay in memory for the lifetime of the
 // connection.
-func (s *observation) webSocketOpened(req *request.Request) {
+func (o *observation) webSocketOpened(req *request.Request) {
 	if req.Audit != nil {
 		req.CompleteLog()
-		auditing.End(s.audit, req, spanResult(req))
+		auditing.End(o.audit, req, spanResult(req))
 	}
 }
 
 // observe counts, traces and logs a request that has ended.
-func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
+func (o *observation) observe(req *request.Request, w http.ResponseWriter) {
 	l := &req.Log
 	l.Status = cmp.Or(l.Status, statusDisconnected)
 	if req.Client.GRPC {
@@ -60,12 +60,12 @@ func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 		l.TraceID = req.Span.TraceID()
 		req.Span.End(spanResult(req))
 	}
-	if s.audit != nil {
-		auditing.End(s.audit, req, spanResult(req))
+	if o.audit != nil {
+		auditing.End(o.audit, req, spanResult(req))
 	}
-	s.write(l, req.Err)
-	s.metrics.duration.Observe(l.Duration)
-	s.metrics.requests.add(l.Route, req.CountedStatus(), time.Now())
+	o.write(l, req.Err)
+	o.metrics.duration.Observe(l.Duration)
+	o.metrics.requests.add(l.Route, req.CountedStatus(), time.Now())
 }
 
 // spanResult returns the attributes of a finished request for its trace span and audit record.
@@ -93,26 +93,26 @@ func (*observation) log(protocol string, l *routing.Listener, client string) *ac
 }
 
 // ended counts and logs a forwarded connection or UDP session that has ended or was rejected.
-func (s *observation) ended(l *accesslog.Record, err error) {
+func (o *observation) ended(l *accesslog.Record, err error) {
 	result := "forwarded"
 	if l.Endpoint == "" {
 		result = "rejected"
 	}
-	s.metrics.connections.total.WithLabelValues(l.Listener, result).Inc()
-	s.write(l, err)
+	o.metrics.connections.total.WithLabelValues(l.Listener, result).Inc()
+	o.write(l, err)
 }
 
 // write completes a record and adds it to the access log. If err is a rejection caused by a limit, write also counts
 // the rejection.
-func (s *observation) write(l *accesslog.Record, err error) {
+func (o *observation) write(l *accesslog.Record, err error) {
 	l.Duration = l.Age()
 	if err != nil {
 		l.Error = err.Error()
 		if f, ok := errors.AsType[*request.Error](err); ok && f.Limit != "" {
-			s.metrics.refused.WithLabelValues(f.Limit).Inc()
+			o.metrics.refused.WithLabelValues(f.Limit).Inc()
 		}
 	}
-	if s.accessLog != nil && !s.accessLog.add(l) {
-		s.metrics.unlogged.Inc()
+	if o.accessLog != nil && !o.accessLog.add(l) {
+		o.metrics.unlogged.Inc()
 	}
 }

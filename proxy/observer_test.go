@@ -105,7 +105,7 @@ gangway_proxy_upstream_ejections_total 1
 		t.Error(err)
 	}
 	later := make(chan prometheus.Metric, 10)
-	b.metrics.requests.collect(later, time.Now().Add(2*idleRoute))
+	b.metrics.requests.collect(later, time.Now().Add(2*idleRouteExpiry))
 	if len(later) > 0 || testutil.CollectAndCount(b.metrics.requests) > 0 {
 		t.Errorf("%d series without requests for two hours", len(later))
 	}

@@ -80,7 +80,7 @@ type Options struct {
 	// lastRequestWait lets a test replace defaultLastRequestWait.
 	lastRequestWait time.Duration
 	// listIsolationTime lets a test replace requestquarantine.IsolationTime for prompt lists.
-	listTrialTime time.Duration
+	listIsolationTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
 	minWatchPeriod  time.Duration
 	testHooksOption //nolint:unused // Package testhooks calls its method through an interface.

@@ -54,12 +54,12 @@ type Proxy struct {
 	catalog  *modelcatalog.Catalog
 
 	// The following fields are shared between several middlewares, or between a middleware and the Proxy.
-	policies   *account.Policies
-	providers  *providerclient.Clients
-	sleepers   *coldstart.Models
-	ledger     *ledger.Ledger
-	statements *usageapi.Reader
-	quarantine *requestquarantine.Records
+	policies    *account.Policies
+	providers   *providerclient.Clients
+	coldStarts  *coldstart.Models
+	ledger      *ledger.Ledger
+	usageReader *usageapi.Reader
+	quarantine  *requestquarantine.Records
 
 	mu sync.Mutex
 	// config is the active configuration. Each server gets a copy in which its own listener is set.
@@ -109,19 +109,19 @@ func New(o Options) *Proxy {
 	o = o.WithDefaults()
 	l := newLimits(&o)
 	p := &Proxy{
-		options:   o,
-		limits:    l,
-		metrics:   newMetrics(o.Registry, l),
-		upstream:  upstream.NewMetrics(o.Registry),
-		tracer:    spans.NewTracer(),
-		catalog:   modelcatalog.NewCatalog(),
-		policies:  account.NewPolicies(o.Registry),
-		providers: providerclient.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
-		sleepers:  coldstart.New(),
-		ledger:    ledger.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log),
-		config:    config{Config: &request.Config{}},
-		servers:   map[string]socket{},
-		reported:  make(chan auditlog.State),
+		options:    o,
+		limits:     l,
+		metrics:    newMetrics(o.Registry, l),
+		upstream:   upstream.NewMetrics(o.Registry),
+		tracer:     spans.NewTracer(),
+		catalog:    modelcatalog.NewCatalog(),
+		policies:   account.NewPolicies(o.Registry),
+		providers:  providerclient.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
+		coldStarts: coldstart.New(),
+		ledger:     ledger.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log),
+		config:     config{Config: &request.Config{}},
+		servers:    map[string]socket{},
+		reported:   make(chan auditlog.State),
 	}
 	if o.ControlPlane != nil {
 		p.policies.OIDC.Refresh = func(ctx context.Context, keySetID string) (jwks.Answer, error) {
@@ -132,9 +132,9 @@ func New(o Options) *Proxy {
 		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, testhooks.Of(&o).DialAuditLog, testhooks.Of(&o).Seed)
 	}
 	if !testhooks.Of(&o).LacksRules {
-		p.quarantine = requestquarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, requestquarantine.IsolationTime))
+		p.quarantine = requestquarantine.NewRecords(o.Registry, cmp.Or(o.listIsolationTime, requestquarantine.IsolationTime))
 	}
-	p.statements = usageapi.NewReader(p.ledger)
+	p.usageReader = usageapi.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
 	p.upstream.TestHooks = *testhooks.Of(&o)
@@ -200,7 +200,7 @@ func (p *Proxy) use(table *routing.Table) {
 	p.catalog.Configure(c)
 	p.chooser = modelchoice.NewChooser(c, p.policies)
 	handlers := p.chain.Configure(c, endOfChain)
-	p.config = config{Config: c, handlers: handlers, models: modelrouter.NewRouter(c, p.chooser, handlers, p.catalog, p.statements)}
+	p.config = config{Config: c, handlers: handlers, models: modelrouter.NewRouter(c, p.chooser, handlers, p.catalog, p.usageReader)}
 	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {
@@ -270,7 +270,7 @@ func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInte
 	p.isReporting.Store(true)
 	defer p.isReporting.Store(false)
 	addState := func(m *loadexchange.Message) {
-		m.ValkeyFailure, m.UsageDurability, m.AuditLog = p.storeFailure(), p.ledger.ValkeyState(), p.audit.State()
+		m.ValkeyFailure, m.UsageDurability, m.AuditLog = p.valkeyFailure(), p.ledger.ValkeyState(), p.audit.State()
 	}
 	p.upstream.Load().Report(ctx, controlPlane, node, load.State{Add: addState, Delivered: p.noteReport}, p.options.Log)
 }
@@ -288,7 +288,7 @@ func (p *Proxy) InheritPrompts(ctx context.Context) { p.upstream.Handoff.Inherit
 
 // valkeyFailure returns why Valkey cannot be used for rate limits, or "" if there is no failure. The reason appears in
 // the status of TokenPolicies.
-func (p *Proxy) storeFailure() valkeyerror.Reason {
+func (p *Proxy) valkeyFailure() valkeyerror.Reason {
 	for _, step := range p.chain {
 		if limits, ok := step.Middleware.(*tokenlimit.Middleware); ok {
 			return limits.ValkeyFailure()
@@ -299,11 +299,11 @@ func (p *Proxy) storeFailure() valkeyerror.Reason {
 
 // Demand returns the state (Active, Idle or Unknown) of each model that can scale to zero, keyed by
 // KIND/NAMESPACE/NAME.
-func (p *Proxy) Demand() map[string]string { return p.sleepers.Demand() }
+func (p *Proxy) Demand() map[string]string { return p.coldStarts.Demand() }
 
 // DemandChanged returns a channel that is signaled when the result of Demand changes for any reason other than a call
 // to Apply.
-func (p *Proxy) DemandChanged() <-chan struct{} { return p.sleepers.Changed() }
+func (p *Proxy) DemandChanged() <-chan struct{} { return p.coldStarts.Changed() }
 
 // Failures maps the name of each listener that could not be opened to the error message.
 func (p *Proxy) Failures() map[string]string {
@@ -333,9 +333,9 @@ func (p *Proxy) Close() {
 	p.mu.Unlock()
 	// Stop the queues shortly before the timeout, so that requests that are still queued get a response before their
 	// connections are closed.
-	refusal := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.queues.Stop)
+	stopQueues := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.queues.Stop)
 	p.draining.Wait()
-	refusal.Stop()
+	stopQueues.Stop()
 	p.closeAuditLog(drainEnd)
 	p.mu.Lock()
 	p.closed = true

@@ -41,7 +41,7 @@ type fragileFleet struct {
 }
 
 // untilAnswer lets only an answer end the trial of a list, so that a slow machine can take its time for a crash.
-func untilAnswer(o *Options) { o.listTrialTime = waitLimit }
+func untilAnswer(o *Options) { o.listIsolationTime = waitLimit }
 
 func newFragileFleet(t *testing.T, crash func(http.ResponseWriter, fleetCall), changes ...func(*ir.Snapshot)) *fragileFleet {
 	return newFragileFleetWith(t, func(*Options) {}, crash, changes...)
@@ -213,7 +213,7 @@ func TestAListEndsNoMoreServersThanOneRequest(t *testing.T) {
 			}
 			for _, most := range []int{2, 3} {
 				t.Run(fmt.Sprint(variant, "/", name, "/", most), func(t *testing.T) {
-					trial, crash := func(o *Options) { o.listTrialTime = time.Millisecond }, crash
+					trial, crash := func(o *Options) { o.listIsolationTime = time.Millisecond }, crash
 					if tc.inEachPart {
 						trial, crash = untilAnswer, onTwoServers(crash)
 					}

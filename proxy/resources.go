@@ -15,10 +15,10 @@ type pooledResources struct {
 	limits *limits
 	conn   *clientConn
 	bodies *body.Budget
-	place  fairshare.Reservation
+	slot   fairshare.Reservation
 	// hasSlot is true once the request has a slot in the pool of open requests. A request over the limit has none, and
 	// is read only to find its owner.
-	hasPlace bool
+	hasSlot bool
 
 	// cancel and upload are used to end the request when it is evicted. upload is nil if the request has no body.
 	cancel context.CancelCauseFunc
@@ -27,78 +27,78 @@ type pooledResources struct {
 
 // open reserves pooled resources for a request whose headers have been matched. It gives the request its body Budget,
 // and a Context that is canceled if the request is evicted.
-func (c *pooledResources) open(req *request.Request) error {
+func (r *pooledResources) open(req *request.Request) error {
 	owner, isKnown := ownerByHeaders(req)
 	// Only an eviction needs to call cancel, because the context also ends with net/http's request context.
-	req.Context, c.cancel = context.WithCancelCause(req.Context)
-	c.bodies = c.limits.bodies.For(owner, c)
-	c.place = c.limits.places.NewReservation(owner, c)
-	req.Body.Budget = c.bodies
-	c.conn.serves(c)
+	req.Context, r.cancel = context.WithCancelCause(req.Context)
+	r.bodies = r.limits.bodies.For(owner, r)
+	r.slot = r.limits.requestPool.NewReservation(owner, r)
+	req.Body.Budget = r.bodies
+	r.conn.setRequest(r)
 	if isKnown {
-		return c.takePlaces(owner)
+		return r.takeSlots(owner)
 	}
 	// The owner is still unknown, so do not evict anything: this request may turn out to be for the same model as its
 	// victim.
-	c.hasPlace = c.place.TryGrow(1)
-	if !c.hasPlace && c.limits.requests.Load() > int64(c.limits.conns.limit+maxSurplus) {
-		return c.limits.tooManyRequests
+	r.hasSlot = r.slot.TryGrow(1)
+	if !r.hasSlot && r.limits.requests.Load() > int64(r.limits.conns.limit+maxSurplus) {
+		return r.limits.tooManyRequests
 	}
-	req.Unassigned = c
+	req.Unassigned = r
 	return nil
 }
 
 // Assign implements request.PooledResources. It moves the request's reservations to owner, and returns an error if a
 // pool has no capacity for that owner.
-func (c *pooledResources) Assign(owner fairshare.Owner) error {
-	if fits := c.bodies.Reservation().MoveTo(owner); !fits {
+func (r *pooledResources) Assign(owner fairshare.Owner) error {
+	if fits := r.bodies.Reservation().MoveTo(owner); !fits {
 		return request.ErrNoMemory
 	}
-	if fits := c.place.MoveTo(owner); !fits {
-		c.conn.closing.Store(true) // Connections are then equally scarce, and this connection has not been assigned to the owner.
-		return c.limits.tooManyRequests
+	if fits := r.slot.MoveTo(owner); !fits {
+		r.conn.closing.Store(true) // Connections are then equally scarce, and this connection has not been assigned to the owner.
+		return r.limits.tooManyRequests
 	}
-	return c.takePlaces(owner)
+	return r.takeSlots(owner)
 }
 
 // takeSlots counts the connection and the request toward their owner. It returns an error if either pool has no slot
 // for them.
-func (c *pooledResources) takePlaces(owner fairshare.Owner) error {
-	if fits := c.conn.assign(owner); !fits {
-		c.conn.closing.Store(true)
-		return c.limits.tooManyConns
+func (r *pooledResources) takeSlots(owner fairshare.Owner) error {
+	if fits := r.conn.assign(owner); !fits {
+		r.conn.closing.Store(true)
+		return r.limits.tooManyConns
 	}
-	if !c.hasPlace {
-		c.hasPlace = c.place.Grow(1)
+	if !r.hasSlot {
+		r.hasSlot = r.slot.Grow(1)
 	}
-	if !c.hasPlace {
-		return c.limits.tooManyRequests
+	if !r.hasSlot {
+		return r.limits.tooManyRequests
 	}
 	return nil
 }
 
 // responseBegins protects the request from being evicted to free body memory. Any of its body that is still in memory
 // is held by other users, such as a mirror, so aborting the response would free nothing.
-func (c *pooledResources) responseBegins() { c.bodies.Reservation().SetState(fairshare.Protected) }
+func (r *pooledResources) responseBegins() { r.bodies.Reservation().SetState(fairshare.Protected) }
 
-func (c *pooledResources) close() {
-	if c.hasPlace {
-		c.place.Shrink(1)
+func (r *pooledResources) close() {
+	if r.hasSlot {
+		r.slot.Shrink(1)
 	}
-	c.conn.request.CompareAndSwap(c, nil)
+	r.conn.request.CompareAndSwap(r, nil)
 }
 
 // Evict ends the request with the error that it would have received if the pool had been full on its arrival.
-func (c *pooledResources) Evict(from *fairshare.Pool) {
+func (r *pooledResources) Evict(from *fairshare.Pool) {
 	switch from {
-	case c.limits.places:
-		c.cancel(c.limits.tooManyRequests)
-	case c.limits.conns.pool:
-		c.cancel(c.limits.tooManyConns)
+	case r.limits.requestPool:
+		r.cancel(r.limits.tooManyRequests)
+	case r.limits.conns.pool:
+		r.cancel(r.limits.tooManyConns)
 	default:
-		c.cancel(request.ErrNoMemory)
+		r.cancel(request.ErrNoMemory)
 	}
-	c.upload.interrupt()
+	r.upload.interrupt()
 }
 
 // ownerByHeaders returns the owner (namespace and model) that a request counts toward. isKnown is false if the model

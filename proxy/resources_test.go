@@ -125,7 +125,7 @@ func TestAnEvictedUploadGetsItsRefusalAtOnce(t *testing.T) {
 	for i := range int64(2) {
 		newest = b.begin(t, "80", stalled)
 		gangwaytesting.Eventually(t, "the upload has begun", func(context.Context) error {
-			return gangwaytesting.Equal(i+1, b.limits.places.Used())
+			return gangwaytesting.Equal(i+1, b.limits.requestPool.Used())
 		})
 	}
 	b.expectChat(t, http.StatusOK, `{"model":"a"}`)

@@ -42,56 +42,56 @@ func newResponder(req *request.Request, w http.ResponseWriter, r *http.Request, 
 }
 
 // inform sends an informational (1xx) response.
-func (o *responder) inform(status int, h http.Header) {
+func (r *responder) inform(status int, h http.Header) {
 	request.RemoveHopByHop(h)
-	maps.Copy(o.w.Header(), h)
-	o.w.WriteHeader(status)
-	clear(o.w.Header())
+	maps.Copy(r.w.Header(), h)
+	r.w.WriteHeader(status)
+	clear(r.w.Header())
 }
 
-func (o *responder) writeHeader(status int) {
-	if h := o.w.Header(); status != http.StatusOK || h["Content-Length"] != nil || h["Transfer-Encoding"] != nil {
-		o.chunks = nil
+func (r *responder) writeHeader(status int) {
+	if h := r.w.Header(); status != http.StatusOK || h["Content-Length"] != nil || h["Transfer-Encoding"] != nil {
+		r.chunks = nil
 	}
-	if audit := o.req.Audit; audit != nil {
-		audit.WriteHeader(status, o.w.Header())
+	if audit := r.req.Audit; audit != nil {
+		audit.WriteHeader(status, r.w.Header())
 	}
-	o.w.WriteHeader(status)
+	r.w.WriteHeader(status)
 }
 
-func (o *responder) write(p []byte, flush bool) (err error) {
-	if audit := o.req.Audit; audit != nil && audit.Write(p) != nil {
+func (r *responder) write(p []byte, flush bool) (err error) {
+	if audit := r.req.Audit; audit != nil && audit.Write(p) != nil {
 		return request.ErrNotRecorded
 	}
-	o.setDeadline()
-	if isEvent := flush && 0 < len(p) && len(p) <= smallBuffer; isEvent && o.chunks != nil && o.flushed {
-		err = o.writeChunk(p)
+	r.setDeadline()
+	if isEvent := flush && 0 < len(p) && len(p) <= smallBuffer; isEvent && r.chunks != nil && r.flushed {
+		err = r.writeChunk(p)
 	} else {
-		err = o.writeBuffered(p, flush)
+		err = r.writeBuffered(p, flush)
 	}
 	switch {
 	case err == nil, errors.Is(err, http.ErrBodyNotAllowed):
-	case errors.Is(err, os.ErrDeadlineExceeded), o.timeout > 0 && time.Since(o.extended) >= o.timeout:
+	case errors.Is(err, os.ErrDeadlineExceeded), r.timeout > 0 && time.Since(r.extended) >= r.timeout:
 		return request.ErrSlowReader
 	default:
 		return request.ErrDisconnected
 	}
-	if o.http2 && o.timeout > 0 {
+	if r.http2 && r.timeout > 0 {
 		// Clear the deadline between writes. With HTTP/2, it would also end a stream that is only waiting for its
 		// server.
-		_ = o.control.SetWriteDeadline(time.Time{})
+		_ = r.control.SetWriteDeadline(time.Time{})
 	}
 	return nil
 }
 
-func (o *responder) writeBuffered(p []byte, flush bool) (err error) {
+func (r *responder) writeBuffered(p []byte, flush bool) (err error) {
 	if len(p) > 0 {
-		_, err = o.w.Write(p)
+		_, err = r.w.Write(p)
 	}
 	if err == nil && flush {
-		err = o.control.Flush()
+		err = r.control.Flush()
 	}
-	o.flushed = flush && err == nil
+	r.flushed = flush && err == nil
 	return err
 }
 
@@ -103,25 +103,25 @@ var chunkBuffers = sync.Pool{New: func() any { return new(chunkBuffer) }}
 // writeChunk writes p directly to the connection as an HTTP/1.1 chunk. It sends the same bytes as writeBuffered, but
 // avoids passing each event through two buffers and package fmt. net/http keeps no state between chunks, so calls to
 // the two methods can be mixed.
-func (o *responder) writeChunk(p []byte) error {
+func (r *responder) writeChunk(p []byte) error {
 	buffer := chunkBuffers.Get().(*chunkBuffer)
 	defer chunkBuffers.Put(buffer)
 	chunk := append(strconv.AppendInt(buffer[:0], int64(len(p)), 16), "\r\n"...)
 	chunk = append(append(chunk, p...), "\r\n"...)
-	_, err := o.chunks.Write(chunk)
+	_, err := r.chunks.Write(chunk)
 	if err != nil {
 		// net/http ends the request and drops the connection only if one of its own writes fails, so force such a
 		// failure with an expired deadline.
-		_ = o.control.SetWriteDeadline(time.Unix(1, 0))
-		_ = o.writeBuffered(p, true)
+		_ = r.control.SetWriteDeadline(time.Unix(1, 0))
+		_ = r.writeBuffered(p, true)
 	}
 	return err
 }
 
-func (o *responder) setDeadline() {
+func (r *responder) setDeadline() {
 	// Adding some slack to the deadline avoids having to set it for every event.
-	if slack := o.timeout / 64; o.timeout > 0 && (o.http2 || time.Since(o.extended) > slack) {
-		o.extended = time.Now()
-		_ = o.control.SetWriteDeadline(o.extended.Add(o.timeout + slack)) // If this fails, the write fails too.
+	if slack := r.timeout / 64; r.timeout > 0 && (r.http2 || time.Since(r.extended) > slack) {
+		r.extended = time.Now()
+		_ = r.control.SetWriteDeadline(r.extended.Add(r.timeout + slack)) // If this fails, the write fails too.
 	}
 }

@@ -41,7 +41,7 @@ func (e *exchange) sendHeaderAndBody(r *http.Response) error {
 	if e.keepAlives != nil {
 		return e.respondWithKeepAlives(r)
 	}
-	if e.mayBeStreamOfModel(r) {
+	if e.mayBeModelStream(r) {
 		e.followStream()
 	}
 	e.writeHeader(r)
@@ -170,8 +170,8 @@ func (b *responseBody) close() {
 }
 
 func (e *exchange) readBody(buffer []byte) (int, error) {
-	if e.answer != nil {
-		return e.answer.Read(buffer)
+	if e.readAhead != nil {
+		return e.readAhead.Read(buffer)
 	}
 	return e.body.Read(buffer)
 }
@@ -180,19 +180,19 @@ func (e *exchange) readBody(buffer []byte) (int, error) {
 // The middleware then runs on another goroutine, so until stopReadingAhead, the calling goroutine must not use any
 // field of the request except Log.Bytes.
 func (e *exchange) allowReadingAhead() {
-	if e.answer == nil {
+	if e.readAhead == nil {
 		attempt := e.req.Attempt
 		occupiesEngine := attempt.Call != nil && attempt.ProviderHost == ""
 		if !occupiesEngine {
 			return
 		}
-		e.answer = e.server.limits.answers.Watch(&e.body, attempt.Backend())
+		e.readAhead = e.server.limits.readAhead.Watch(&e.body, attempt.Backend())
 	}
-	e.answer.Writing()
+	e.readAhead.Writing()
 }
 
 func (e *exchange) stopReadingAhead() {
-	if e.answer != nil {
-		e.answer.Stop()
+	if e.readAhead != nil {
+		e.readAhead.Stop()
 	}
 }

@@ -37,7 +37,7 @@ func askWithoutReading(t *testing.T, c *http.Client) io.ReadCloser {
 func (b *bed) awaitReadAhead(t *testing.T) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "a part of the answer is in memory", func(context.Context) error {
-		return gangwaytesting.Equal(true, b.limits.answers.Used() > 0)
+		return gangwaytesting.Equal(true, b.limits.readAhead.Used() > 0)
 	})
 }
 
@@ -85,7 +85,7 @@ func TestReadingAheadEndsWithAClientThatLeavesOrNeverReads(t *testing.T) {
 		askWithoutReading(t, b.client(t, version))
 		b.logged(t, http.StatusOK, request.ErrSlowReader.Message)
 		b.awaitNoWork(t)
-		if kept := b.limits.answers.Used(); kept > 0 {
+		if kept := b.limits.readAhead.Used(); kept > 0 {
 			t.Errorf("%d bytes are still kept", kept)
 		}
 	})

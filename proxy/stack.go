@@ -14,7 +14,7 @@ import (
 // A model's middleware needs a 16 KiB goroutine stack. A stream would keep that stack until it ends, although it needs
 // only half as much. A request that may become a stream therefore runs its middleware on another goroutine's stack.
 // Other requests avoid the CPU cost of a second goroutine.
-func (e *exchange) passLinks(c *config, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+func (e *exchange) runMiddleware(c *config, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	if toModel := e.req.Model.SelectsRoute || e.req.Attempt.ToModel(); !toModel || !mayAskForStream(body.Of(r)) {
 		return c.handle(&e.req, routes, r)
 	}

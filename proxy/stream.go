@@ -23,7 +23,7 @@ func (e *exchange) followStream() {
 
 // mayBeModelStream reports whether a response may be a model's stream, which needs an error event if it is interrupted.
 // Streams from other backends follow no known API, so they get no such event.
-func (e *exchange) mayBeStreamOfModel(r *http.Response) bool {
+func (e *exchange) mayBeModelStream(r *http.Response) bool {
 	attempt := e.req.Attempt
 	return r.ContentLength < 0 && (attempt.Call != nil || attempt.ToModel())
 }

@@ -23,9 +23,9 @@ type upload struct {
 
 	// reading is locked during Read, so that Stop can wait for it. A transport can call Read after the handler has
 	// returned.
-	reading  sync.Mutex
-	size     int64
-	patience time.Duration
+	reading       sync.Mutex
+	size          int64
+	waitAllowance time.Duration
 
 	mu                sync.Mutex
 	complete, stopped bool
@@ -33,14 +33,14 @@ type upload struct {
 }
 
 func newUpload(r *http.Request, out *responder, l *limits) *upload {
-	return &upload{source: r.Body, out: out, limits: l, patience: out.timeout}
+	return &upload{source: r.Body, out: out, limits: l, waitAllowance: out.timeout}
 }
 
 func (u *upload) Read(p []byte) (int, error) {
 	u.reading.Lock()
 	defer u.reading.Unlock()
 	start := time.Now()
-	if !u.setDeadline(start.Add(u.patience)) {
+	if !u.setDeadline(start.Add(u.waitAllowance)) {
 		return 0, http.ErrBodyReadAfterClose
 	}
 	n, err := u.source.Read(p)
@@ -49,8 +49,8 @@ func (u *upload) Read(p []byte) (int, error) {
 		// the end of the body.
 		u.setDeadline(time.Time{})
 	}
-	left := u.patience - time.Since(start)
-	u.size, u.patience = u.size+int64(n), min(u.out.timeout, left+time.Duration(n)*timePerByte)
+	left := u.waitAllowance - time.Since(start)
+	u.size, u.waitAllowance = u.size+int64(n), min(u.out.timeout, left+time.Duration(n)*timePerByte)
 
 	u.mu.Lock()
 	defer u.mu.Unlock()

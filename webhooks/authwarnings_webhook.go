@@ -19,7 +19,7 @@ import (
 )
 
 // pathAuthWarnings is the URL path at which authWarningsHandler is served.
-const pathGuards = "/validate-guards"
+const pathAuthWarnings = "/validate-guards"
 
 // authWarningsHandler is a webhook that warns about missing or conflicting authentication, using package authwarnings.
 // It allows every request.
@@ -28,14 +28,14 @@ type authWarningsHandler struct{ cluster *clusterReader }
 // Handle implements admission.Handler. It logs a failed lookup and returns the warnings that it could still compute.
 func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	allowed := admission.Allowed("")
-	applied := newGuardsObject(req.Kind.Kind)
+	applied := newAuthWarningsObject(req.Kind.Kind)
 	if err := json.Unmarshal(req.Object.Raw, applied); err != nil {
 		return allowed.WithWarnings("the object was not checked: " + err.Error())
 	}
 	ctx, cancel := context.WithTimeout(admission.NewContextWithRequest(ctx, req), 2*lookupTimeout) // Lookups are this handler's only work, so they get more time.
 	defer cancel()
 	reader := h.readerFor(ctx, applied)
-	ofGateways, err := gatewayWarnings(ctx, reader, applied)
+	fromGateways, err := gatewayWarnings(ctx, reader, applied)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Keys of the Gateway not checked")
 	}
@@ -43,7 +43,7 @@ func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Guards of shared aliases not checked")
 	}
-	warnings := append(aliases.Warnings(applied), ofGateways...)
+	warnings := append(aliases.Warnings(applied), fromGateways...)
 	if route, isRoute := applied.(*gatewayv1.HTTPRoute); isRoute {
 		warnings = append(warnings, authwarnings.CORSWarnings(route)...)
 	}
@@ -52,7 +52,7 @@ func (h *authWarningsHandler) Handle(ctx context.Context, req admission.Request)
 
 // newAuthWarningsObject returns an empty object of the given kind to decode a request into, or nil if the webhook does
 // not handle that kind.
-func newGuardsObject(kind string) metav1.Object {
+func newAuthWarningsObject(kind string) metav1.Object {
 	return map[string]metav1.Object{
 		"Gateway":       &gatewayv1.Gateway{},
 		"HTTPRoute":     &gatewayv1.HTTPRoute{},
@@ -89,11 +89,11 @@ func gatewayWarnings(ctx context.Context, reader authwarnings.Reader, applied me
 	if !isPolicy {
 		return warnings, nil
 	}
-	around, err := reader.PolicyContext(ctx, policy)
+	policyContext, err := reader.PolicyContext(ctx, policy)
 	if err != nil {
 		return warnings, err
 	}
-	return append(warnings, around.Warnings()...), nil
+	return append(warnings, policyContext.Warnings()...), nil
 }
 
 func (h *authWarningsHandler) readerFor(ctx context.Context, applied metav1.Object) authwarnings.Reader {

@@ -64,16 +64,16 @@ func missingIn(stored, sent any, path string) (paths []string) {
 // items by name, because Kubernetes 1.34 removes an image volume and its mounts from their lists if the feature gate is
 // off.
 func missingVolumes(stored, sent []any, path string) (paths []string) {
-	member := func(item any, name string) any {
+	fieldOf := func(item any, name string) any {
 		fields, _ := item.(map[string]any)
 		return fields[name]
 	}
 	for i, item := range sent {
 		at := fmt.Sprintf("%s[%d]", path, i)
 		switch {
-		case len(stored) > 0 && member(stored[0], "name") == member(item, "name"):
+		case len(stored) > 0 && fieldOf(stored[0], "name") == fieldOf(item, "name"):
 			paths, stored = append(paths, missingIn(stored[0], item, at)...), stored[1:]
-		case member(item, "image") != nil:
+		case fieldOf(item, "image") != nil:
 			paths = append(paths, at+".image")
 		default:
 			paths = append(paths, at)

@@ -45,7 +45,7 @@ var unreachable = sync.OnceValues(func() (map[string]http.Handler, error) {
 		return nil, err
 	}
 	for path, h := range handlers {
-		handlers[path] = guard(h)
+		handlers[path] = withSafeResponse(h)
 	}
 	return handlers, nil
 })

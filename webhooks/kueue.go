@@ -19,7 +19,7 @@ import (
 // +kubebuilder:rbac:groups=kueue.x-k8s.io,resources=localqueues;workloadpriorityclasses,verbs=get
 
 // submitsToKueue reports whether Gangway submits a model's Pods to Kueue.
-func (c *clusterReader) submits(model metav1.Object, schedulerName string) bool {
+func (c *clusterReader) submitsToKueue(model metav1.Object, schedulerName string) bool {
 	return c.usesKueue && kueue.QueueOf(model) != "" && schedulerName != names.SchedulerVolcano
 }
 
@@ -33,7 +33,7 @@ func (c *clusterReader) assumeKueue() *kueue.ForAdmission {
 // its dry runs.
 func (c *clusterReader) observeKueue(ctx context.Context, model metav1.Object, schedulerName string) <-chan *kueue.ForAdmission {
 	result := make(chan *kueue.ForAdmission, 1)
-	if !c.submits(model, schedulerName) {
+	if !c.submitsToKueue(model, schedulerName) {
 		result <- c.assumeKueue()
 		return result
 	}
@@ -79,7 +79,7 @@ func (c *clusterReader) readKueue(ctx context.Context, model metav1.Object) *kue
 // inQueue adds the model's Kueue queue to the Pods that are created in dry runs, because a cluster with Kueue often has
 // a policy that requires a queue.
 func (c *clusterReader) inQueue(templates []podTemplate, model metav1.Object, schedulerName string) []podTemplate {
-	if !c.submits(model, schedulerName) {
+	if !c.submitsToKueue(model, schedulerName) {
 		return templates
 	}
 	for i := range templates {

@@ -81,7 +81,7 @@ func TestManifests(t *testing.T) {
 			t.Errorf("%s: matchConditions %v, want the ServiceAccount of config/rbac: %s", w.Name, w.MatchConditions, expression)
 		}
 	}
-	served := sets.New(eviction.Path, PathModelServing, PathVLLMService, PathScale, pathRoleReplicas, pathReplicas, pathPolicy, pathGuards, PathPod)
+	served := sets.New(eviction.Path, PathModelServing, PathVLLMService, PathScale, pathRoleReplicas, pathReplicas, pathPolicy, pathAuthWarnings, PathPod)
 	if diff := cmp.Diff(sets.List(served), sets.List(called)); diff != "" {
 		t.Errorf("paths (-served +called):\n%s", diff)
 	}

@@ -108,11 +108,11 @@ func (h *policyHandler) otherPolicies(ctx context.Context, policy client.Object)
 	return slices.DeleteFunc(policies.Items(list), func(o metav1.Object) bool { return o.GetName() == policy.GetName() }), nil
 }
 
-func (h *policyHandler) otherAutoscalers(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler) (rival string, displaced []metav1.Object, _ error) {
+func (h *policyHandler) otherAutoscalers(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler) (competitor string, displaced []metav1.Object, _ error) {
 	all, err := modelautoscalers.Read(ctx, h.live, a.Namespace, *a)
 	if err != nil {
 		return "", nil, err
 	}
-	rival, err = all.Competitor(ctx, h.live, a)
-	return rival, all.DisplacedBy(a), err
+	competitor, err = all.Competitor(ctx, h.live, a)
+	return competitor, all.DisplacedBy(a), err
 }

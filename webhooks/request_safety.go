@@ -24,11 +24,11 @@ const (
 
 // withSafeResponse wraps a webhook so that every request gets a well-formed response in time. A panic or an unreadable
 // body rejects the request. controller-runtime limits the size of a body to 7 MiB.
-func guard(next http.Handler) http.Handler {
-	return guardWithTimeouts(next, readTimeout, responseTimeout)
+func withSafeResponse(next http.Handler) http.Handler {
+	return withSafeResponseTimeouts(next, readTimeout, responseTimeout)
 }
 
-func guardWithTimeouts(next http.Handler, read, respond time.Duration) http.Handler {
+func withSafeResponseTimeouts(next http.Handler, read, respond time.Duration) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// If the connection does not support deadlines, the server's own timeouts apply.
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(read))

@@ -68,14 +68,14 @@ func review(operation, object, old string) string {
 }
 
 func TestPanicRejectsRequest(t *testing.T) {
-	h := guard(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("boom") }))
+	h := withSafeResponse(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("boom") }))
 	if resp := post(t, h, []byte("{}")); resp.Allowed || resp.Result.Code != 500 {
 		t.Errorf("want status code 500, got %+v", resp)
 	}
 }
 
 func TestEmptyResponseRejectsRequest(t *testing.T) {
-	h := guard(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	h := withSafeResponse(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	if resp := post(t, h, []byte("{}")); resp.Allowed || resp.Result.Code != 500 {
 		t.Errorf("want status code 500, got %+v", resp)
 	}
@@ -83,7 +83,7 @@ func TestEmptyResponseRejectsRequest(t *testing.T) {
 
 func TestDeadlineIsShorterThanWebhookTimeout(t *testing.T) {
 	var left time.Duration
-	h := guard(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+	h := withSafeResponse(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		if d, ok := r.Context().Deadline(); ok {
 			left = time.Until(d)
 		}
@@ -97,7 +97,7 @@ func TestDeadlineIsShorterThanWebhookTimeout(t *testing.T) {
 // TestSlowRequestTimesOut sends a body that does not end.
 func TestSlowRequestTimesOut(t *testing.T) {
 	h := handlers(t)[PathPod]
-	server := httptest.NewTLSServer(guardWithTimeouts(h, 100*time.Millisecond, time.Second))
+	server := httptest.NewTLSServer(withSafeResponseTimeouts(h, 100*time.Millisecond, time.Second))
 	defer server.Close()
 	body, writer := io.Pipe()
 	defer writer.Close()

@@ -19,7 +19,7 @@ import (
 // observeGangs determines in the background which gang scheduler a ModelServing uses, and what that scheduler supports.
 // Unlike observeScheduler, which only handles Volcano, it also covers Kueue and the default scheduler's native gangs.
 func (c *clusterReader) observeGangs(ctx context.Context, ms *workloadv1alpha1.ModelServing) <-chan gang.Scheduler {
-	if c.submits(ms, ms.Spec.SchedulerName) {
+	if c.submitsToKueue(ms, ms.Spec.SchedulerName) {
 		// observeKueue reports a missing Kueue installation, so this value is only used to list the fields that Kueue
 		// ignores.
 		return inBackground(ctx, func(context.Context) (gang.Scheduler, error) {

@@ -44,7 +44,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		return err
 	}
 	for path, h := range handlers {
-		mgr.GetWebhookServer().Register(path, guard(h))
+		mgr.GetWebhookServer().Register(path, withSafeResponse(h))
 	}
 	return nil
 }
@@ -97,7 +97,7 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 		PathModelServing: modelServing, PathVLLMService: vllmService, PathScale: scale,
 		pathRoleReplicas: {Handler: &roleReplicasHandler{mgr.GetAPIReader(), admission.NewDecoder(scheme)}},
 		pathPolicy:       {Handler: &policyHandler{mgr.GetAPIReader()}},
-		pathGuards:       {Handler: &authWarningsHandler{cluster}},
+		pathAuthWarnings: {Handler: &authWarningsHandler{cluster}},
 		pathReplicas:     {Handler: &replicasHandler{mgr.GetAPIReader()}},
 	} {
 		wh.LogConstructor = logConstructor(path)

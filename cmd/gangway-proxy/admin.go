@@ -17,13 +17,13 @@ import (
 )
 
 // ready returns nil if this proxy Pod can receive requests, and otherwise the reason why it cannot.
-func ready(ctx context.Context, client *ads.Client, hasPrompts bool) error {
+func ready(ctx context.Context, client *ads.Client, hasPrefixIndex bool) error {
 	switch {
 	case ctx.Err() != nil:
 		return errors.New("the proxy is shutting down")
 	case !client.Configured():
 		return errors.New("the proxy has no configuration yet; check its log for the reason")
-	case !hasPrompts:
+	case !hasPrefixIndex:
 		return errors.New("the proxy is copying the prefix cache index from another proxy Pod, which takes a few seconds at most")
 	}
 	return nil

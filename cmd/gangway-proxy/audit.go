@@ -79,7 +79,7 @@ func (a *auditFlags) parse() (*auditlog.Settings, field.ErrorList) {
 // as in its traces.
 func resourceOf(node string) map[string]string {
 	attributes := map[string]string{}
-	for _, a := range describe(node).Attributes() {
+	for _, a := range otelResource(node).Attributes() {
 		attributes[string(a.Key)] = a.Value.AsString()
 	}
 	return attributes

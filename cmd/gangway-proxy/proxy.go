@@ -62,15 +62,15 @@ func runProxy(ctx context.Context, o options) error {
 		Node: o.node, Connection: connection, Apply: p.Apply, File: o.stateFile, Failures: p.Failures, Log: logger, Registry: registry,
 		Demand: p.Demand, DemandChanged: p.DemandChanged(),
 	}
-	var hasPrompts atomic.Bool
+	var hasPrefixIndex atomic.Bool
 	client.OnConfigured = func() {
 		go func() {
 			p.InheritPrompts(ctx)
-			hasPrompts.Store(true)
+			hasPrefixIndex.Store(true)
 		}()
 	}
-	isReady := func() error { return ready(ctx, client, hasPrompts.Load()) }
-	admin, err := startAdmin(ctx, o.adminBindAddress, registry, p.ServeBacklogs, o.guardUsage(p.ServeUsage), isReady)
+	isReady := func() error { return ready(ctx, client, hasPrefixIndex.Load()) }
+	admin, err := startAdmin(ctx, o.adminBindAddress, registry, p.ServeBacklogs, o.restrictUsage(p.ServeUsage), isReady)
 	if err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ const (
 	connectionMemory = 96 << 10
 	// reservedFiles is the number of file descriptors set aside for listeners, the control plane connection, probes and
 	// rejected connections.
-	ownFiles = 256
+	reservedFiles = 256
 )
 
 // resources holds the process's limits on memory, in bytes, and on open files.
@@ -61,6 +61,6 @@ func (r resources) fit(o *proxy.Options) {
 		}
 	}
 	// Each request needs a second connection, to the upstream server.
-	connections := min(int64(defaults.MaxConnections), r.memory/2/connectionMemory, (r.files-ownFiles)/2)
+	connections := min(int64(defaults.MaxConnections), r.memory/2/connectionMemory, (r.files-reservedFiles)/2)
 	o.MaxConnections = cmp.Or(o.MaxConnections, int(max(connections, 1)))
 }

@@ -24,7 +24,7 @@ import (
 )
 
 // finalExportTimeout limits how long sending the last spans to the collector can delay the process's exit.
-const lastExport = 3 * time.Second
+const finalExportTimeout = 3 * time.Second
 
 // tracing contains the values of the tracing flags.
 type tracing struct{ endpoint, ratio string }
@@ -70,10 +70,10 @@ func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop
 	ratio, _ := otlpsettings.ParseRatio(t.ratio)
 	// The batcher drops spans while its queue is full, so no request waits for the collector.
 	provider := sdk.NewTracerProvider(
-		sdk.WithBatcher(exporter), sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(ratio))), sdk.WithResource(describe(node)))
+		sdk.WithBatcher(exporter), sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(ratio))), sdk.WithResource(otelResource(node)))
 	otel.SetTracerProvider(provider)
 	return func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastExport)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), finalExportTimeout)
 		defer cancel()
 		if err := provider.Shutdown(ctx); err != nil {
 			otel.Handle(err)
@@ -83,7 +83,7 @@ func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop
 
 // otelResource returns the OpenTelemetry resource that identifies a proxy Pod as the origin of its spans. node has the
 // form NAMESPACE/GATEWAY/POD.
-func describe(node string) *resource.Resource {
+func otelResource(node string) *resource.Resource {
 	parts := strings.Split(node, "/")
 	return resource.NewWithAttributes(semconv.SchemaURL,
 		semconv.ServiceName("gangway-proxy"), semconv.ServiceVersion(command.BuildVersion().Module),

@@ -15,16 +15,16 @@ import (
 
 // restrictUsage wraps the handler for usage reports, so that only the control plane can call it, and only for this
 // Pod's Gateway. It serves one report at a time, because each report takes memory and time away from client requests.
-func (o *options) guardUsage(next http.HandlerFunc) http.HandlerFunc {
-	turn := make(chan struct{}, 1)
+func (o *options) restrictUsage(next http.HandlerFunc) http.HandlerFunc {
+	semaphore := make(chan struct{}, 1)
 	return func(w http.ResponseWriter, r *http.Request) {
 		if err := o.mayReadUsage(r); err != nil {
 			http.Error(w, err.Error(), http.StatusForbidden)
 			return
 		}
 		select {
-		case turn <- struct{}{}:
-			defer func() { <-turn }()
+		case semaphore <- struct{}{}:
+			defer func() { <-semaphore }()
 			// A stalled reader must not block other reports indefinitely.
 			_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Minute))
 			next(w, r)

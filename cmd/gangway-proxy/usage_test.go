@@ -26,7 +26,7 @@ func TestUsageIsClosedToOtherPods(t *testing.T) {
 		o := options{node: "ai/llm/llm-0", controlPlane: "localhost:18080", tlsDir: test.tlsDir}
 		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/v1/usage?gateway="+test.gateway, http.NoBody)
 		r.RemoteAddr = test.from
-		o.guardUsage(func(http.ResponseWriter, *http.Request) {})(w, r)
+		o.restrictUsage(func(http.ResponseWriter, *http.Request) {})(w, r)
 		if w.Code != test.want {
 			t.Errorf("%+v: status %d: %s", test, w.Code, w.Body)
 		}

@@ -13,14 +13,14 @@ import (
 
 // freshnessMonitor is the Monitor that the gangway_stale_seconds metric reports on. It is a global variable because
 // this metric, like all of the manager's metrics, is registered before the manager is created.
-var measured atomic.Pointer[cachefreshness.Monitor]
+var freshnessMonitor atomic.Pointer[cachefreshness.Monitor]
 
 func init() {
 	metrics.Registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_stale_seconds",
 		Help: "Time since this replica lost its API server connection. The value is 0 unless the replica is unready because of the lost connection.",
 	}, func() float64 {
-		if monitor := measured.Load(); monitor != nil {
+		if monitor := freshnessMonitor.Load(); monitor != nil {
 			return monitor.StaleSeconds()
 		}
 		return 0
@@ -30,7 +30,7 @@ func init() {
 // addFreshness adds a readiness check that fails when the replica has lost contact with the API server, because its
 // webhooks would then validate requests against stale caches.
 func addFreshness(mgr ctrl.Manager, monitor *cachefreshness.Monitor) error {
-	measured.Store(monitor)
+	freshnessMonitor.Store(monitor)
 	if err := monitor.SetupWithManager(mgr); err != nil {
 		return err
 	}

@@ -207,19 +207,19 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 	if !limiter.acquire(ctx, rank) {
 		return outcome{}
 	}
-	written, wrote, fault := r.write(ctx, a)
-	overwritten := fault != nil && (fault.Kind == action.Overwritten || fault.Kind == foreignmutations.KindHarmfulChange)
-	limiter.release(fault == nil || overwritten)
+	written, wrote, failure := r.write(ctx, a)
+	overwritten := failure != nil && (failure.Kind == action.Overwritten || failure.Kind == foreignmutations.KindHarmfulChange)
+	limiter.release(failure == nil || overwritten)
 	gvk := r.gvk(a.Object)
-	if fault != nil {
+	if failure != nil {
 		// A rejected Job does not mean that Pods would be rejected, and must not keep a model from scaling or
 		// recovering.
 		_, isJob := a.Object.(*batchv1.Job)
-		if fault.stopsCreates && !isJob {
+		if failure.stopsCreates && !isJob {
 			r.creates.stop()
 		}
-		metrics.RecordWriteFailure(fault.Fault, gvk.Kind)
-		return outcome{Result: Result{Faults: []action.Fault{fault.Fault}}, done: overwritten || a.Optional && !fault.stale}
+		metrics.RecordWriteFailure(failure.Fault, gvk.Kind)
+		return outcome{Result: Result{Faults: []action.Fault{failure.Fault}}, done: overwritten || a.Optional && !failure.stale}
 	}
 	if wrote {
 		metrics.RecordWrite(a, gvk.Kind)

@@ -194,9 +194,9 @@ func TestExceededQuotaStopsOtherCreates(t *testing.T) {
 	if len(got) == 0 {
 		t.Fatal("no faults")
 	}
-	for _, fault := range got {
-		if !strings.HasPrefix(fault, "QuotaExceeded ") || !strings.Contains(fault, "exceeded quota: few") {
-			t.Errorf("not the message of the API server: %s", fault)
+	for _, failure := range got {
+		if !strings.HasPrefix(failure, "QuotaExceeded ") || !strings.Contains(failure, "exceeded quota: few") {
+			t.Errorf("not the message of the API server: %s", failure)
 		}
 	}
 	if tries := b.tries.Load(); tries > 12 {

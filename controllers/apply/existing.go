@@ -29,15 +29,15 @@ var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy, weight
 //
 // A ControllerRevision with different content is a hash collision, unless the desired revision has the number 0. Such a
 // revision was rebuilt from Pods, because the cache does not show the original.
-func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, fault *writeFailure) {
+func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, failure *writeFailure) {
 	gvk := r.gvk(a.Object)
 	current = reflect.New(reflect.TypeOf(a.Object).Elem()).Interface().(client.Object)
 	current.GetObjectKind().SetGroupVersionKind(gvk)
 	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(a.Object), current); err != nil {
 		return nil, false, failed(a, fmt.Errorf("read the existing %s %q: %w", gvk.Kind, a.Object.GetName(), err))
 	}
-	if fault := checkOwner(a, gvk.Kind, current, r.owner); fault != nil {
-		return nil, false, fault
+	if failure := checkOwner(a, gvk.Kind, current, r.owner); failure != nil {
+		return nil, false, failure
 	}
 	if wanted, ok := a.Object.(*appsv1.ControllerRevision); ok && wanted.Revision != 0 && !revision.Equal(current.(*appsv1.ControllerRevision), wanted) {
 		return nil, false, collision(a, gvk.Kind)

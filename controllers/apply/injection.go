@@ -134,6 +134,6 @@ func (r *run) reportLostGang(planned, stored action.Object) {
 	if !isPod || pod.Spec.SchedulingGroup == nil || kubernetes.API.GangOf(pod) == kubernetes.API.GangOf(stored.(*corev1.Pod)) {
 		return
 	}
-	defeat := &foreignmutations.HarmfulChange{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
-	r.Emit(r.owner, string(action.Create), action.Event{Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonOverwritten, Message: defeat.Error()})
+	harmful := &foreignmutations.HarmfulChange{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
+	r.Emit(r.owner, string(action.Create), action.Event{Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonOverwritten, Message: harmful.Error()})
 }

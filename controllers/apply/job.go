@@ -43,23 +43,23 @@ func (r *run) fitJob(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
 // admittedForm returns the first variant of a Job that the cluster admits in a dry run. If all are rejected, it returns
 // the first variant that only exceeds a quota, or else the very first variant, whose rejection the status then reports.
 func (r *run) admittedForm(ctx context.Context, forms []*batchv1.Job) *batchv1.Job {
-	var lacksRoom *batchv1.Job
+	var overQuota *batchv1.Job
 	for _, job := range forms {
-		err := r.tryJob(ctx, job)
+		err := r.dryRunJob(ctx, job)
 		switch {
 		// Another variant would not avoid a transient error, a name conflict or a quota on the number of Jobs.
 		case err == nil, kindOf(err) == action.Transient, apierrors.IsAlreadyExists(err), strings.Contains(err.Error(), "count/jobs.batch"):
 			return job
 		case kindOf(err) == action.QuotaExceeded:
-			lacksRoom = cmp.Or(lacksRoom, job)
+			overQuota = cmp.Or(overQuota, job)
 		}
 	}
-	return cmp.Or(lacksRoom, forms[0])
+	return cmp.Or(overQuota, forms[0])
 }
 
 // dryRunJob checks with dry runs whether the cluster admits a Job and its Pod. The Pod is checked too, because most
 // admission rules apply only to Pods, and the Job controller would retry a rejected Pod forever.
-func (r *run) tryJob(ctx context.Context, job *batchv1.Job) error {
+func (r *run) dryRunJob(ctx context.Context, job *batchv1.Job) error {
 	if err := r.Client.Create(ctx, podOfJob(job), client.DryRunAll); err != nil {
 		return err
 	}

@@ -23,14 +23,14 @@ const maxRevisionNames = 10
 func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Object, bool, *writeFailure) {
 	name := a.Object.GetName()
 	if r.isChangedByAdmission(ctx, a.Object.(*appsv1.ControllerRevision)) {
-		defeat := &foreignmutations.HarmfulChange{Kind: r.kind(a.Object), Name: name, Field: "data"}
-		return nil, false, refused(a, defeat.Error())
+		harmful := &foreignmutations.HarmfulChange{Kind: r.kind(a.Object), Name: name, Field: "data"}
+		return nil, false, refused(a, harmful.Error())
 	}
 	for n := 1; ; n++ {
 		rev := a.Object.DeepCopyObject().(*appsv1.ControllerRevision)
-		written, wrote, fault := r.create(ctx, a, rev.DeepCopy())
-		if fault == nil || !fault.otherOwner || n == maxRevisionNames {
-			return written, wrote, fault
+		written, wrote, failure := r.create(ctx, a, rev.DeepCopy())
+		if failure == nil || !failure.otherOwner || n == maxRevisionNames {
+			return written, wrote, failure
 		}
 		rev.Name = names.AlternativeRevision(name, n)
 		a.Object = rev

@@ -21,7 +21,7 @@ import (
 
 // write sends one action to the API server. written is the resulting object, and wrote is false if nothing had to be
 // written.
-func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *writeFailure) {
+func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, failure *writeFailure) {
 	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) && !r.isForQuotaGang(a) {
 		return nil, false, refused(a, fmt.Sprintf("%s %q was not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
@@ -56,8 +56,8 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 		}
 		return obj, true, nil
 	case action.Delete, action.ForceDelete:
-		wrote, fault = r.delete(ctx, a, obj)
-		return obj, wrote, fault
+		wrote, failure = r.delete(ctx, a, obj)
+		return obj, wrote, failure
 	default:
 		return nil, false, refused(a, fmt.Sprintf("unknown verb %q", a.Verb))
 	}

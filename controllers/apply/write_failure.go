@@ -20,7 +20,7 @@ import (
 // timeouts, throttling and a terminating namespace. All other errors are worth retrying, such as an unreachable webhook
 // or a broken connection.
 func kindOf(err error) action.FaultKind {
-	if defeat := (*foreignmutations.HarmfulChange)(nil); errors.As(err, &defeat) {
+	if harmful := (*foreignmutations.HarmfulChange)(nil); errors.As(err, &harmful) {
 		return foreignmutations.KindHarmfulChange
 	}
 	var status apierrors.APIStatus

@@ -32,7 +32,7 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	if err := indexer.IndexField(ctx, &corev1.Pod{}, IndexTerminatingOnNode, terminatingOn); err != nil {
 		return fmt.Errorf("index terminating Pods by node: %w", err)
 	}
-	if err := indexer.IndexField(ctx, &corev1.Node{}, indexMayGoAway, mayGoAway); err != nil {
+	if err := indexer.IndexField(ctx, &corev1.Node{}, indexDisrupted, disruptedIndexValues); err != nil {
 		return fmt.Errorf("index the Nodes that may go away: %w", err)
 	}
 	return nil

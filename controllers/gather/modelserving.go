@@ -117,7 +117,7 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 	if err != nil {
 		return err
 	}
-	if err := g.addNodesThatMayGoAway(ctx, s); err != nil {
+	if err := g.addDisruptedNodes(ctx, s); err != nil {
 		return err
 	}
 	if err := g.addOtherNodes(ctx, s); err != nil {

@@ -14,9 +14,9 @@ import (
 
 // indexDisrupted is the name of the index of Nodes that have a termination notice, are shutting down or are
 // unreachable. There are few such Nodes, so the index saves looking up the Node of each Pod.
-const indexMayGoAway = "gangway.mayGoAway"
+const indexDisrupted = "gangway.mayGoAway"
 
-func mayGoAway(obj client.Object) []string {
+func disruptedIndexValues(obj client.Object) []string {
 	if nodestate.IsDisrupted(obj.(*corev1.Node)) {
 		return []string{"true"}
 	}
@@ -25,17 +25,17 @@ func mayGoAway(obj client.Object) []string {
 
 // addDisruptedNodes adds the disrupted Nodes that run any of the snapshot's Pods. If one of those Nodes is unreachable,
 // it adds all of the cluster's Nodes, so that the planner can tell whether the network may be the cause.
-func (g *ModelServings) addNodesThatMayGoAway(ctx context.Context, s *state.Snapshot) error {
+func (g *ModelServings) addDisruptedNodes(ctx context.Context, s *state.Snapshot) error {
 	if len(s.Pods) == 0 {
 		return nil
 	}
-	troubled, err := listNodes(ctx, g.Cache, client.MatchingFields{indexMayGoAway: "true"})
-	if err != nil || len(troubled) == 0 {
+	disrupted, err := listNodes(ctx, g.Cache, client.MatchingFields{indexDisrupted: "true"})
+	if err != nil || len(disrupted) == 0 {
 		return err
 	}
 	nodes, isAnyUnreachable := map[string]*corev1.Node{}, false
 	for _, pod := range s.Pods {
-		if node := troubled[pod.Spec.NodeName]; node != nil {
+		if node := disrupted[pod.Spec.NodeName]; node != nil {
 			nodes[node.Name], isAnyUnreachable = node, isAnyUnreachable || nodestate.IsUnreachable(node)
 		}
 	}

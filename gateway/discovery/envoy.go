@@ -24,7 +24,7 @@ func agentFeatures(node *corev3.Node) []string {
 
 // resendWarmingEndpoints marks the endpoints of the warming Clusters to be sent again. Envoy uses a changed Cluster
 // only after it has received the Cluster's endpoints, even if they are unchanged, and it does not request them.
-func (s *session) warm() {
+func (s *session) resendWarmingEndpoints() {
 	w := s.watches[resource.EndpointType]
 	if w == nil || len(s.warming) == 0 {
 		return // On a new stream, the request for endpoints can arrive after the Clusters were sent.

@@ -63,7 +63,7 @@ func TestEnvoyGetsTheEndpointsOfAChangedClusterAgain(t *testing.T) {
 		if got := endpointsSent(s); !slices.Equal(got, []string{"a"}) {
 			t.Errorf("delta %t: the endpoints of %v are sent, want a", delta, got)
 		}
-		if !s.inForce() {
+		if !s.allAccepted() {
 			t.Errorf("delta %t: the configuration is not in force without a request for the unused certificate", delta)
 		}
 	}

@@ -17,7 +17,7 @@ func (s *Server) handleRefresh(ctx context.Context, r jwks.Request) (jwks.Answer
 	}
 	gateway, err := identify(ctx, r.Node)
 	if err != nil {
-		return jwks.Answer{}, s.refuse(r.Node, err)
+		return jwks.Answer{}, s.rejectReport(r.Node, err)
 	}
 	return s.RefreshKeySet(ctx, gateway, r.KeySetID)
 }

@@ -32,9 +32,9 @@ func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {
 			if err := stream.Receive(&m); errors.Is(err, io.EOF) || ctx.Err() != nil {
 				return nil
 			} else if err != nil {
-				return s.refuse("", err)
+				return s.rejectReport("", err)
 			}
-			advice, err := s.answerLoad(ctx, advisor, &m)
+			advice, err := s.handleLoadReport(ctx, advisor, &m)
 			if err == nil {
 				err = stream.Send(advice)
 			}
@@ -45,16 +45,16 @@ func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {
 	})
 }
 
-func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *exchange.Message) (demand.Advice, error) {
+func (s *Server) handleLoadReport(ctx context.Context, advisor exchange.Advisor, m *exchange.Message) (demand.Advice, error) {
 	d, err := s.reporter(ctx, m.Node)
 	if status.Code(err) == codes.FailedPrecondition {
 		return nil, err // This is not counted as a rejected report: the proxy Pod starts reporting without waiting for its ADS stream, and will retry.
 	}
 	if err != nil {
-		return nil, s.refuse(m.Node, err)
+		return nil, s.rejectReport(m.Node, err)
 	}
 	if err := m.Validate(); err != nil {
-		return nil, s.refuse(m.Node, invalid("%s", err))
+		return nil, s.rejectReport(m.Node, invalid("%s", err))
 	}
 	byModel, advice, err := advisor.Advise(ctx, m)
 	if err == nil {
@@ -66,22 +66,22 @@ func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *ex
 }
 
 // announce tells the Observer that a proxy Pod has connected.
-func (d *dataPlane) announce() {
-	if _, takesLoad := d.Observer.(exchange.Advisor); takesLoad {
-		d.setLoad(demand.Stored{Awaited: true})
+func (s *proxyStream) announce() {
+	if _, takesLoad := s.Observer.(exchange.Advisor); takesLoad {
+		s.setLoad(demand.Stored{Awaited: true})
 	} else {
-		d.observe(func() {})
+		s.observe(func() {})
 	}
 }
 
 // setLoad stores the proxy Pod's load state and notifies the Observer. The per-model load expires after loadLifetime.
-func (d *dataPlane) setLoad(state demand.Stored) {
-	proxyfeature.Record(&state, d.features)
-	d.observe(func() {
-		d.load = state
-		if d.loadExpiry == nil {
-			d.loadExpiry = time.AfterFunc(loadLifetime, func() { d.observe(func() { d.load.ByModel, d.load.Awaited = nil, false }) })
+func (s *proxyStream) setLoad(state demand.Stored) {
+	proxyfeature.Record(&state, s.features)
+	s.observe(func() {
+		s.load = state
+		if s.loadExpiry == nil {
+			s.loadExpiry = time.AfterFunc(loadLifetime, func() { s.observe(func() { s.load.ByModel, s.load.Awaited = nil, false }) })
 		}
-		d.loadExpiry.Reset(loadLifetime)
+		s.loadExpiry.Reset(loadLifetime)
 	})
 }

@@ -43,7 +43,7 @@ func TestLoadIsPassedOnWhenItChangesAndExpires(t *testing.T) {
 		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
 		send := func(name string, open int) error {
 			m := &exchange.Message{Node: name, Report: demand.Report{"llm": {Requests: [demand.Roles]demand.Requests{{Open: open}}}}}
-			_, err := f.answerLoad(local, j, m)
+			_, err := f.handleLoadReport(local, j, m)
 			return err
 		}
 		for range 30 {
@@ -89,7 +89,7 @@ func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
 		j.read()
 		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
 		for _, reason := range []valkeyerror.Reason{valkeyerror.ReadOnly, valkeyerror.ReadOnly, "any text", ""} {
-			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), ValkeyFailure: reason}); err != nil {
+			if _, err := f.handleLoadReport(local, j, &exchange.Message{Node: node.GetId(), ValkeyFailure: reason}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -113,7 +113,7 @@ func TestOnlyKnownAuditLogFailuresArePassedOnWhenTheyChange(t *testing.T) {
 		j.read()
 		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
 		for _, failure := range []auditlog.Failure{auditlog.Refused, auditlog.Refused, "any text", ""} {
-			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), AuditLog: auditlog.State{Enabled: true, Failure: failure}}); err != nil {
+			if _, err := f.handleLoadReport(local, j, &exchange.Message{Node: node.GetId(), AuditLog: auditlog.State{Enabled: true, Failure: failure}}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -43,22 +43,22 @@ type Observer interface {
 
 // observe runs change under the server's lock, and then reports the proxy Pod's state to the Observer if it differs
 // from the last report.
-func (d *dataPlane) observe(change func()) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
+func (s *proxyStream) observe(change func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	change()
-	if d.Observer == nil || d.nodes[d.node] != d {
+	if s.Observer == nil || s.nodes[s.node] != s {
 		return
 	}
-	r := Report{Node: d.node, Version: d.inForce, Errors: maps.Clone(d.refusals), Load: d.load}
-	if d.own != nil {
-		r.Healthy, r.Demand = &d.own.Healthy, d.own.Demand
+	r := Report{Node: s.node, Version: s.acceptedVersion, Errors: maps.Clone(s.rejections), Load: s.load}
+	if s.statusReport != nil {
+		r.Healthy, r.Demand = &s.statusReport.Healthy, s.statusReport.Demand
 		var listeners []string
-		for _, name := range slices.Sorted(maps.Keys(d.own.Errors)) {
-			listeners = append(listeners, name+": "+d.own.Errors[name])
+		for _, name := range slices.Sorted(maps.Keys(s.statusReport.Errors)) {
+			listeners = append(listeners, name+": "+s.statusReport.Errors[name])
 		}
-		if refusal := r.Errors["Listener"]; refusal != "" {
-			listeners = append(listeners, refusal)
+		if rejection := r.Errors["Listener"]; rejection != "" {
+			listeners = append(listeners, rejection)
 		}
 		if len(listeners) > 0 {
 			r.Errors["Listener"] = strings.Join(listeners, "; ")
@@ -69,8 +69,8 @@ func (d *dataPlane) observe(change func()) {
 			r.Errors[t] = strings.ToValidUTF8(reason[:maxReason], "") + "..."
 		}
 	}
-	if !reflect.DeepEqual(r, d.observed) {
-		d.observed = r
-		d.Observer.Report(r)
+	if !reflect.DeepEqual(r, s.observed) {
+		s.observed = r
+		s.Observer.Report(r)
 	}
 }

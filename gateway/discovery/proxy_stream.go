@@ -13,7 +13,7 @@ import (
 )
 
 // proxyStream is the ADS stream of one proxy Pod, together with the state that the Pod has reported.
-type dataPlane struct {
+type proxyStream struct {
 	*Server
 	connection
 	session *session
@@ -31,16 +31,16 @@ type dataPlane struct {
 	published time.Time
 
 	// The following fields make up the Report that observe passes to the Observer.
-	inForce    string
-	refusals   map[string]string
-	own        *report.Report
-	load       demand.Stored
-	loadExpiry *time.Timer
-	observed   Report
+	acceptedVersion string
+	rejections      map[string]string
+	statusReport    *report.Report
+	load            demand.Stored
+	loadExpiry      *time.Timer
+	observed        Report
 }
 
 // run authenticates the proxy Pod and serves its stream. It always returns an error, which says why the stream ended.
-func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
+func (s *proxyStream) run(ctx context.Context, requests <-chan *request) error {
 	var first *request
 	select {
 	case <-ctx.Done():
@@ -51,69 +51,69 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	if err != nil {
 		return err
 	}
-	d.node, d.gateway, d.features = first.node, gateway.String(), first.features
-	fresh := d.Freshness.WhileFresh()
+	s.node, s.gateway, s.features = first.node, gateway.String(), first.features
+	fresh := s.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// This replica is stale, but all replicas may be, and an old configuration is better than none. The proxy Pod
 		// is not registered, so it does not receive outdated shares of the request queues, and the replica that
 		// maintains its Lease keeps doing so.
-		d.bootstrapOnly = true
+		s.bootstrapOnly = true
 		limited, cancel := context.WithTimeoutCause(ctx, bootstrapTime, errStale)
 		defer cancel()
-		return d.follow(limited, gateway, first, requests)
+		return s.follow(limited, gateway, first, requests)
 	}
-	defer context.AfterFunc(fresh, func() { d.cancel(errStale) })()
-	defer d.supersede()()
-	d.log.Info("Data plane connected", "node", d.node)
-	d.announce()
+	defer context.AfterFunc(fresh, func() { s.cancel(errStale) })()
+	defer s.supersede()()
+	s.log.Info("Data plane connected", "node", s.node)
+	s.announce()
 	// This replica may have lost the API server a moment ago, and the proxy Pod may come from a replica with a newer
 	// configuration. Versions are hashes, so they do not show which configuration is newer.
-	if err := d.Freshness.Confirm(ctx); err != nil {
+	if err := s.Freshness.Confirm(ctx); err != nil {
 		return err
 	}
-	return d.follow(ctx, gateway, first, requests)
+	return s.follow(ctx, gateway, first, requests)
 }
 
 // follow sends a Gateway's configuration to the proxy Pod, and then every change to it. It returns the reason why the
 // stream ended.
-func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, first *request, requests <-chan *request) error {
-	if err := d.handle(first); err != nil {
+func (s *proxyStream) follow(ctx context.Context, gateway types.NamespacedName, first *request, requests <-chan *request) error {
+	if err := s.handle(first); err != nil {
 		return err
 	}
 
-	subscription := d.store.Subscribe(gateway)
+	subscription := s.store.Subscribe(gateway)
 	defer subscription.Close()
 	for {
-		for r := d.session.next(time.Now()); r != nil; r = d.session.next(time.Now()) {
-			if err := d.respond(ctx, r); err != nil {
+		for r := s.session.next(time.Now()); r != nil; r = s.session.next(time.Now()) {
+			if err := s.respond(ctx, r); err != nil {
 				return err
 			}
 		}
 		var late <-chan time.Time
-		typeURL, since := d.session.waiting()
+		typeURL, since := s.session.oldestPending()
 		if !since.IsZero() {
 			late = time.After(time.Until(since.Add(ackTimeout)))
-		} else if !d.published.IsZero() {
-			d.metrics.lag.Observe(time.Since(d.published).Seconds())
-			d.published = time.Time{}
+		} else if !s.published.IsZero() {
+			s.metrics.lag.Observe(time.Since(s.published).Seconds())
+			s.published = time.Time{}
 		}
-		if d.inForce != d.newest && d.session.inForce() {
-			d.observe(func() { d.inForce = d.newest })
+		if s.acceptedVersion != s.newest && s.session.allAccepted() {
+			s.observe(func() { s.acceptedVersion = s.newest })
 		}
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		case r := <-requests:
-			if err := d.handle(r); err != nil {
+			if err := s.handle(r); err != nil {
 				return err
 			}
 		case u := <-subscription.Updates():
-			sets, err := u.For(d.features)
+			sets, err := u.For(s.features)
 			if err != nil {
 				return err
 			}
-			d.session.publish(sets)
-			d.newest, d.published = u.Version, u.Published
+			s.session.publish(sets)
+			s.newest, s.published = u.Version, u.Published
 		case <-late:
 			return &termination{ackTimedOut, codes.DeadlineExceeded, "no response to " + typeURL + " within " + ackTimeout.String()}
 		}
@@ -122,59 +122,59 @@ func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, fi
 
 // supersede registers this stream for its proxy Pod, and ends the Pod's previous stream, which the network may still
 // keep open. The returned function unregisters this stream.
-func (d *dataPlane) supersede() func() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if earlier := d.nodes[d.node]; earlier != nil {
-		earlier.cancel(&termination{superseded, codes.Aborted, "node " + d.node + " opened another stream"})
+func (s *proxyStream) supersede() func() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if earlier := s.nodes[s.node]; earlier != nil {
+		earlier.cancel(&termination{superseded, codes.Aborted, "node " + s.node + " opened another stream"})
 	}
-	d.nodes[d.node] = d
+	s.nodes[s.node] = s
 	return func() {
-		d.mu.Lock()
-		defer d.mu.Unlock()
-		if d.nodes[d.node] == d {
-			delete(d.nodes, d.node)
-			if d.Observer != nil {
-				d.Observer.Disconnected(d.node)
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.nodes[s.node] == s {
+			delete(s.nodes, s.node)
+			if s.Observer != nil {
+				s.Observer.Disconnected(s.node)
 			}
 		}
 	}
 }
 
-func (d *dataPlane) handle(r *request) error {
+func (s *proxyStream) handle(r *request) error {
 	if err := checkType(r.typeURL); err != nil {
 		return err
 	}
-	wasConfigured := r.hasResources && d.session.watches[r.typeURL] == nil
-	if d.bootstrapOnly && wasConfigured {
+	wasConfigured := r.hasResources && s.session.watches[r.typeURL] == nil
+	if s.bootstrapOnly && wasConfigured {
 		return errStale
 	}
-	answered := d.session.handle(r)
-	if answered == nil {
+	repliedTo := s.session.handle(r)
+	if repliedTo == nil {
 		return nil
 	}
 	name := shortType(r.typeURL)
 	if r.failure == "" {
-		d.observe(func() { delete(d.refusals, name) })
+		s.observe(func() { delete(s.rejections, name) })
 		return nil
 	}
-	d.metrics.refused.WithLabelValues(name).Inc()
-	d.observe(func() {
-		d.refusals[name] = r.failure
-		if key := (rejectionKey{d.gateway, r.typeURL}); d.refused[key] != answered.version {
-			d.refused[key] = answered.version
-			d.log.Error(errors.New(r.failure), "Data plane refused resources and keeps the ones before", "node", d.node, "type", r.typeURL, "version", answered.version)
+	s.metrics.refused.WithLabelValues(name).Inc()
+	s.observe(func() {
+		s.rejections[name] = r.failure
+		if key := (rejectionKey{s.gateway, r.typeURL}); s.rejectedVersions[key] != repliedTo.version {
+			s.rejectedVersions[key] = repliedTo.version
+			s.log.Error(errors.New(r.failure), "Data plane refused resources and keeps the ones before", "node", s.node, "type", r.typeURL, "version", repliedTo.version)
 		}
 	})
 	return nil
 }
 
-func (d *dataPlane) respond(ctx context.Context, r *response) error {
+func (s *proxyStream) respond(ctx context.Context, r *response) error {
 	start := time.Now()
 	sent := make(chan error, 1)
 	go func() {
-		size, err := d.send(r)
-		d.metrics.bytes.WithLabelValues(shortType(r.typeURL)).Add(float64(size))
+		size, err := s.send(r)
+		s.metrics.bytes.WithLabelValues(shortType(r.typeURL)).Add(float64(size))
 		sent <- err
 	}()
 	select {
@@ -187,7 +187,7 @@ func (d *dataPlane) respond(ctx context.Context, r *response) error {
 	case <-time.After(sendTimeout):
 		return &termination{sendTimedOut, codes.DeadlineExceeded, r.typeURL + " was not received within " + sendTimeout.String()}
 	}
-	d.metrics.resources.WithLabelValues(shortType(r.typeURL)).Add(float64(len(r.resources)))
-	d.metrics.sendDuration.Observe(time.Since(start).Seconds())
+	s.metrics.resources.WithLabelValues(shortType(r.typeURL)).Add(float64(len(r.resources)))
+	s.metrics.sendDuration.Observe(time.Since(start).Seconds())
 	return nil
 }

@@ -28,7 +28,7 @@ func (s *Server) handleRelay(ctx context.Context, stream peerrelay.Stream) error
 		}
 		gateway, err := identify(ctx, string(node))
 		if err != nil {
-			return s.refuse(string(node), err)
+			return s.rejectReport(string(node), err)
 		}
 		own := s.inboxes.add(gateway)
 		defer s.inboxes.remove(gateway, own)
@@ -39,7 +39,7 @@ func (s *Server) handleRelay(ctx context.Context, stream peerrelay.Stream) error
 				return disconnected(err)
 			}
 			if len(message) > peerrelay.MaxMessage {
-				return s.refuse(string(node), invalid("a message for other proxy Pods is %d bytes long; send at most %d", len(message), peerrelay.MaxMessage))
+				return s.rejectReport(string(node), invalid("a message for other proxy Pods is %d bytes long; send at most %d", len(message), peerrelay.MaxMessage))
 			}
 			s.inboxes.pass(gateway, own, message)
 		}

@@ -20,7 +20,7 @@ const unknownNode = "unknown_node"
 // rejected.
 func (s *Server) handleReports(stream report.Server) error {
 	if s.stopped.Err() != nil {
-		return s.refuse("", context.Cause(s.stopped))
+		return s.rejectReport("", context.Cause(s.stopped))
 	}
 	return s.untilStopped(func() error {
 		for {
@@ -34,7 +34,7 @@ func (s *Server) handleReports(stream report.Server) error {
 				return end
 			}
 			if err != nil {
-				return s.refuse(m.GetNode().GetId(), err)
+				return s.rejectReport(m.GetNode().GetId(), err)
 			}
 		}
 	})
@@ -55,7 +55,7 @@ func (s *Server) untilStopped(read func() error) error {
 
 // rejectReport counts and logs a rejected report, and returns err. A message that gRPC cannot decode, or that is too
 // large, is counted with the reason "other".
-func (s *Server) refuse(node string, err error) error {
+func (s *Server) rejectReport(node string, err error) error {
 	end := &termination{reason: other}
 	errors.As(err, &end)
 	s.metrics.refusedReports.WithLabelValues(end.reason).Inc()
@@ -72,13 +72,13 @@ func (s *Server) handleReport(ctx context.Context, m *statusv3.ClientConfig) err
 	if err != nil {
 		return invalid("%s", err)
 	}
-	d.observe(func() { d.own = r })
+	d.observe(func() { d.statusReport = r })
 	return nil
 }
 
 // reporter returns the ADS stream of the proxy Pod with the given node ID, if the client is allowed to report for that
 // Pod.
-func (s *Server) reporter(ctx context.Context, node string) (*dataPlane, error) {
+func (s *Server) reporter(ctx context.Context, node string) (*proxyStream, error) {
 	if _, err := identify(ctx, node); err != nil {
 		return nil, err
 	}

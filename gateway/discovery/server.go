@@ -61,10 +61,10 @@ type Server struct {
 
 	mu sync.Mutex
 	// nodes maps each proxy Pod's node ID to its newest stream.
-	nodes map[string]*dataPlane
+	nodes map[string]*proxyStream
 	// rejectedVersions records the last version that a proxy Pod rejected, by Gateway and resource type, so that the
 	// rejection is logged once rather than for each Pod.
-	refused map[rejectionKey]string
+	rejectedVersions map[rejectionKey]string
 }
 
 type rejectionKey struct{ gateway, typeURL string }
@@ -74,7 +74,7 @@ func New(s *store.Store, log logr.Logger, registry prometheus.Registerer) *Serve
 	stopped, stop := context.WithCancelCause(context.Background())
 	return &Server{
 		Freshness: alwaysFresh{}, store: s, log: log, metrics: newMetrics(registry), stopped: stopped, stop: stop,
-		nodes: map[string]*dataPlane{}, refused: map[rejectionKey]string{},
+		nodes: map[string]*proxyStream{}, rejectedVersions: map[rejectionKey]string{},
 	}
 }
 
@@ -116,7 +116,7 @@ func (s *Server) serve(c connection, delta bool) error {
 		}
 	}()
 
-	st := &dataPlane{Server: s, connection: c, session: newSession(delta), cancel: cancel, refusals: map[string]string{}}
+	st := &proxyStream{Server: s, connection: c, session: newSession(delta), cancel: cancel, rejections: map[string]string{}}
 	err := st.run(ctx, requests)
 	end := &termination{reason: other, code: codes.Unknown, message: err.Error()}
 	if !errors.As(err, &end) && ctx.Err() != nil {

@@ -91,7 +91,7 @@ type watch struct {
 	sent time.Time
 	// accepted are the resources of the last response that the proxy Pod accepted.
 	accepted []*discoveryv3.Resource
-	refused  bool
+	rejected bool
 }
 
 func newSession(delta bool) *session {
@@ -104,7 +104,7 @@ func (s *session) publish(sets map[string]*xds.Set) {
 	s.sets = sets
 	for typeURL, w := range s.watches {
 		// Rejected resources may have become valid because other resources have changed.
-		if previous == nil || w.refused || previous[typeURL].Version != sets[typeURL].Version {
+		if previous == nil || w.rejected || previous[typeURL].Version != sets[typeURL].Version {
 			s.retry(w)
 			s.compare(typeURL, w)
 		}
@@ -114,7 +114,7 @@ func (s *session) publish(sets map[string]*xds.Set) {
 // retry marks the resources of a rejected response to be sent again. The proxy Pod rejects a response as a whole, so
 // some of them may be valid.
 func (s *session) retry(w *watch) {
-	if !w.refused {
+	if !w.rejected {
 		return
 	}
 	for _, r := range w.last.resources {
@@ -122,7 +122,7 @@ func (s *session) retry(w *watch) {
 			w.sub.ReturnedResources()[r.Name] = ""
 		}
 	}
-	w.refused = false
+	w.rejected = false
 }
 
 // handle processes a request. It returns the response that the request acknowledges or rejects, or nil if there is
@@ -149,18 +149,18 @@ func (s *session) handle(r *request) *response {
 		// Ignore the outdated request. The proxy Pod sends all names again when it replies to the last response.
 		return nil
 	}
-	var answered *response
+	var repliedTo *response
 	if !w.sent.IsZero() && r.nonce == w.last.nonce {
 		w.sent = time.Time{}
-		w.refused = r.failure != ""
-		if !w.refused {
+		w.rejected = r.failure != ""
+		if !w.rejected {
 			w.accepted = w.last.resources
 		} else if s.sets[r.typeURL].Version != w.last.version {
 			s.retry(w)
 			s.compare(r.typeURL, w)
 		}
 		last := w.last
-		answered = &last
+		repliedTo = &last
 	}
 	switch {
 	case s.delta && len(r.names)+len(r.unsubscribe) > 0:
@@ -173,7 +173,7 @@ func (s *session) handle(r *request) *response {
 		s.expect(w, r.names, false)
 		s.compare(r.typeURL, w)
 	}
-	return answered
+	return repliedTo
 }
 
 // expect makes sure that each requested name gets a response: either the resource, or the information that it does not
@@ -226,9 +226,9 @@ func (s *session) next(now time.Time) *response {
 	if s.sets == nil {
 		return nil
 	}
-	s.warm()
+	s.resendWarmingEndpoints()
 	for _, step := range steps {
-		if step.accepted && s.has(routingTypes, func(w *watch) bool { return w.refused }) {
+		if step.accepted && s.has(routingTypes, func(w *watch) bool { return w.rejected }) {
 			return nil
 		}
 		for _, typeURL := range step.types {
@@ -306,13 +306,13 @@ func (s *session) respond(typeURL string, w *watch, remove bool) *response {
 
 // allAccepted reports whether the proxy Pod has accepted all current resources. For a client that requests the types
 // one after another, as Envoy does, it is false until the last type is accepted.
-func (s *session) inForce() bool {
+func (s *session) allAccepted() bool {
 	for typeURL, set := range s.sets {
 		w := s.watches[typeURL]
 		if w == nil && len(set.Resources) == 0 {
 			continue
 		}
-		if w == nil || w.refused || !w.sent.IsZero() || len(w.sub.ReturnedResources()) < len(set.Resources) {
+		if w == nil || w.rejected || !w.sent.IsZero() || len(w.sub.ReturnedResources()) < len(set.Resources) {
 			return false
 		}
 	}
@@ -321,7 +321,7 @@ func (s *session) inForce() bool {
 
 // oldestPending returns the type and the send time of the oldest response that the proxy Pod has neither acknowledged
 // nor rejected. The time is zero if there is none.
-func (s *session) waiting() (typeURL string, since time.Time) {
+func (s *session) oldestPending() (typeURL string, since time.Time) {
 	for t, w := range s.watches {
 		if !w.sent.IsZero() && (since.IsZero() || w.sent.Before(since)) {
 			typeURL, since = t, w.sent

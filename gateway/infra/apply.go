@@ -39,9 +39,9 @@ const (
 func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, object client.Object) error {
 	// The cache does not contain objects that others manage, and may be missing the last write. So confirm with the API
 	// server that a write is needed.
-	desired, err := r.needed(ctx, r.owned, gateway, object)
+	desired, err := r.pendingChange(ctx, r.owned, gateway, object)
 	if desired != nil {
-		desired, err = r.needed(ctx, r.live, gateway, object)
+		desired, err = r.pendingChange(ctx, r.live, gateway, object)
 	}
 	if desired == nil {
 		return err
@@ -69,7 +69,7 @@ func (r *reconciler) write(ctx context.Context, configuration *unstructured.Unst
 
 // pendingChange returns the configuration to apply for an object, or nil if the object in the reader is already up to
 // date.
-func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *gatewayv1.Gateway, object client.Object) (*unstructured.Unstructured, error) {
+func (r *reconciler) pendingChange(ctx context.Context, from client.Reader, gateway *gatewayv1.Gateway, object client.Object) (*unstructured.Unstructured, error) {
 	desired, err := r.configuration(object)
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 	case !metav1.IsControlledBy(current, gateway):
 		return nil, fmt.Errorf("%s %s exists and does not belong to Gateway %s: delete it, or create a Gateway with another name", kind, key, gateway.Name)
 	}
-	sent, defeat := foreignmutations.AsSent(r.admitted, current)
+	sent, harmfulChange := foreignmutations.AsSent(r.admitted, current)
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sent)
 	if err != nil {
 		return nil, fmt.Errorf("convert %s %s: %w", kind, key, err)
@@ -98,8 +98,8 @@ func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *ga
 			}
 		}
 	}
-	if has(content, desired.Object) {
-		return nil, defeat
+	if hasFields(content, desired.Object) {
+		return nil, harmfulChange
 	}
 	return desired, nil
 }
@@ -148,19 +148,19 @@ func (r *reconciler) configuration(object client.Object) (*unstructured.Unstruct
 
 // hasFields reports whether every field in desired has the same value in current. Additional map keys in current are
 // ignored.
-func has(current, desired any) bool {
+func hasFields(current, desired any) bool {
 	switch desired := desired.(type) {
 	case map[string]any:
 		values, _ := current.(map[string]any)
 		for key, value := range desired {
-			if !has(values[key], value) {
+			if !hasFields(values[key], value) {
 				return false
 			}
 		}
 		return true
 	case []any:
 		values, _ := current.([]any)
-		return slices.EqualFunc(values, desired, has)
+		return slices.EqualFunc(values, desired, hasFields)
 	}
 	return current == desired
 }

@@ -158,7 +158,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("create the data plane controller: %w", err)
 	}
-	return setUpStore(mgr, owned, opts.Namespace)
+	return setUpValkey(mgr, owned, opts.Namespace)
 }
 
 // Reconcile applies the objects that run a Gateway's proxy Pods, and deletes the objects that are no longer needed.
@@ -202,7 +202,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		r.Report(gateway, "", false)
 		return next, nil
 	}
-	message, byUser := note(err), userError{}
+	message, byUser := eventNote(err), userError{}
 	r.recorder.Eventf(gateway, nil, corev1.EventTypeWarning, "DataPlaneNotUpdated", "UpdateDataPlane", "%s", message)
 	isByUser := errors.As(err, &byUser)
 	r.Report(gateway, message, byUser.inParameters)
@@ -214,7 +214,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 
 // eventNote returns an error's message, truncated to the length that the API server accepts in an Event. Conditions
 // allow longer messages.
-func note(err error) string {
+func eventNote(err error) string {
 	const limit = 1024
 	if message := err.Error(); len(message) > limit {
 		return strings.ToValidUTF8(message[:limit-3], "") + "..."
@@ -243,7 +243,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	d := dataPlane{gateway: gateway, controlPlaneAddress: r.ControlPlaneAddress, certificate: certificate, secretUID: secret.UID}
 	d.auditDestination = auditlog.DecodeDestination(secret.Data[auditlog.ConfirmedKey])
 	if err := r.createSuccessor(ctx, gateway, name); err != nil {
-		return renewAt, cmp.Or(r.renew(ctx, d, secret), err)
+		return renewAt, cmp.Or(r.renewSecret(ctx, d, secret), err)
 	}
 	if d.parameters, err = r.parameters(ctx, gateway, class); err == nil {
 		d.listenerSets, err = r.listenerSets(ctx, gateway)
@@ -253,7 +253,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 		if byUser, _ := errors.AsType[userError](err); byUser.inParameters {
 			auditErr = r.enforceAuditLog(ctx, &d, class)
 		}
-		if err := errors.Join(auditErr, r.renew(ctx, d, secret)); err != nil {
+		if err := errors.Join(auditErr, r.renewSecret(ctx, d, secret)); err != nil {
 			return time.Time{}, err
 		}
 		return renewAt, err
@@ -267,7 +267,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	if err != nil {
 		return time.Time{}, err
 	}
-	if err := r.joinStore(ctx, &d, secret); err != nil {
+	if err := r.assignValkeyUser(ctx, &d, secret); err != nil {
 		return time.Time{}, err
 	}
 	if err := r.stageAuditLog(ctx, &d); err != nil {
@@ -332,11 +332,11 @@ func stalled(d *appsv1.Deployment) error {
 
 // renewSecret updates only the Secret of existing proxy Pods, so that their certificate is still renewed while the
 // other objects cannot be applied. The Pods keep running while their parameters are invalid.
-func (r *reconciler) renew(ctx context.Context, d dataPlane, existing *corev1.Secret) error {
+func (r *reconciler) renewSecret(ctx context.Context, d dataPlane, existing *corev1.Secret) error {
 	if !metav1.IsControlledBy(existing, d.gateway) {
 		return nil
 	}
-	d.storePassword = passwordIn(existing)
+	d.valkeyPassword = passwordIn(existing)
 	secret := d.secret()
 	files := maps.Clone(existing.Data)
 	delete(files, auditlog.ConfirmedKey)

@@ -30,11 +30,11 @@ import (
 
 const (
 	// exitSeconds is the time that the proxy gets to exit after it has drained.
-	exit = 10
+	exitSeconds = 10
 
-	proxyCommand = "/gangway-proxy"
-	certificates = "/etc/gangway/tls"
-	state        = "/var/lib/gangway"
+	proxyCommand   = "/gangway-proxy"
+	certificateDir = "/etc/gangway/tls"
+	stateDir       = "/var/lib/gangway"
 )
 
 // dataPlane contains the inputs from which the objects for one Gateway's proxy Pods are built.
@@ -50,7 +50,7 @@ type dataPlane struct {
 	// fail if that Secret has been deleted, so that a deleted private key is not restored.
 	secretUID types.UID
 	// valkeyPassword is the password of the Gateway's user in the built-in Valkey, or empty.
-	storePassword string
+	valkeyPassword string
 	// auditDestination is the last audit log destination that the proxy Pods have confirmed, or nil.
 	auditDestination *auditlog.Destination
 }
@@ -93,7 +93,7 @@ func (d dataPlane) secret() *corev1.Secret {
 	}
 	secret := &corev1.Secret{ObjectMeta: d.meta(), Type: corev1.SecretTypeTLS, Data: files}
 	secret.UID = d.secretUID
-	d.addStoreUser(secret)
+	d.addValkeyUser(secret)
 	d.addAuditDestination(secret)
 	return secret
 }
@@ -146,7 +146,7 @@ func (d dataPlane) trafficPolicy() corev1.ServiceExternalTrafficPolicy {
 }
 
 // drainSeconds returns the time in seconds from a Pod's deletion until its remaining requests are cut off.
-func (d dataPlane) drained() int64 {
+func (d dataPlane) drainSeconds() int64 {
 	return wholeSeconds(d.parameters.preStop()) + wholeSeconds(d.parameters.drainTimeout())
 }
 
@@ -194,7 +194,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 	pod := corev1.PodSpec{
 		ServiceAccountName:            d.meta().Name,
 		AutomountServiceAccountToken:  ptr.To(false),
-		TerminationGracePeriodSeconds: ptr.To(d.drained() + exit),
+		TerminationGracePeriodSeconds: ptr.To(d.drainSeconds() + exitSeconds),
 		ImagePullSecrets:              d.parameters.ImagePullSecrets,
 		NodeSelector:                  d.parameters.NodeSelector,
 		Tolerations:                   d.parameters.Tolerations,
@@ -217,8 +217,8 @@ func (d dataPlane) pod() corev1.PodSpec {
 			Args: append([]string{
 				"--control-plane=" + d.controlPlaneAddress,
 				"--node=" + d.gateway.Namespace + "/" + d.gateway.Name + "/$(POD_NAME)",
-				"--tls-dir=" + certificates,
-				"--state-file=" + state + "/config",
+				"--tls-dir=" + certificateDir,
+				"--state-file=" + stateDir + "/config",
 			}, d.parameters.flags()...),
 			Env:            []corev1.EnvVar{podField("POD_NAME", "metadata.name")},
 			Ports:          []corev1.ContainerPort{{Name: "admin", ContainerPort: ir.AdminPort, Protocol: corev1.ProtocolTCP}},
@@ -231,8 +231,8 @@ func (d dataPlane) pod() corev1.PodSpec {
 				Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
 			},
 			VolumeMounts: []corev1.VolumeMount{
-				{Name: "tls", MountPath: certificates, ReadOnly: true},
-				{Name: "state", MountPath: state},
+				{Name: "tls", MountPath: certificateDir, ReadOnly: true},
+				{Name: "state", MountPath: stateDir},
 			},
 		}},
 		Volumes: []corev1.Volume{
@@ -244,7 +244,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 			{Name: "state", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}}},
 		},
 	}
-	d.parameters.mountStoreSecret(&pod)
+	d.parameters.mountValkeySecret(&pod)
 	if d.parameters.Proxy == ProxyEnvoy {
 		d.useEnvoy(&pod.Containers[0])
 	}
@@ -272,7 +272,7 @@ func (d dataPlane) useEnvoy(c *corev1.Container) {
 	}
 	c.LivenessProbe = nil
 	// Envoy closes all connections when it receives SIGTERM, so delay the signal for as long as possible.
-	c.Lifecycle.PreStop.Sleep.Seconds = d.drained()
+	c.Lifecycle.PreStop.Sleep.Seconds = d.drainSeconds()
 }
 
 // mountOptionalSecret mounts a Secret in the proxy's container. The volume is optional, so that the proxy starts

@@ -65,7 +65,7 @@ func TestChartKnowsAllParameters(t *testing.T) {
 
 // The API server replaces a part of a character. Then the status would differ from what is written, and be written again.
 func TestNotesHaveCompleteCharacters(t *testing.T) {
-	if got := note(errors.New(strings.Repeat("é", 1024))); !utf8.ValidString(got) || len(got) > 1024 {
+	if got := eventNote(errors.New(strings.Repeat("é", 1024))); !utf8.ValidString(got) || len(got) > 1024 {
 		t.Errorf("%d bytes, which end with %q", len(got), got[len(got)-6:])
 	}
 }

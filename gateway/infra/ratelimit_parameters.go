@@ -21,7 +21,7 @@ func parseStoreSecret(p *Parameters, value string) string {
 
 // mountValkeySecret gives gangway-proxy the credentials for its rate limit Valkey server. If the Secret is missing, the
 // proxy still starts, and counts usage locally.
-func (p *Parameters) mountStoreSecret(pod *corev1.PodSpec) {
+func (p *Parameters) mountValkeySecret(pod *corev1.PodSpec) {
 	if p.RateLimitStoreSecret == "" || p.Settings[keyStore] == "" {
 		return
 	}

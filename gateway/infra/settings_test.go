@@ -27,7 +27,7 @@ func mustParse(t *testing.T, class, gateway map[string]string) Parameters {
 
 func checkRefused(t *testing.T, errs field.ErrorList, key, rule string) {
 	t.Helper()
-	if len(errs) != 1 || errs[0].Field != "data["+key+"]" || !strings.Contains(note(errs[0]), rule) {
+	if len(errs) != 1 || errs[0].Field != "data["+key+"]" || !strings.Contains(eventNote(errs[0]), rule) {
 		t.Errorf("the errors are %v, want one of %s with %q", errs, key, rule)
 	}
 }

@@ -37,10 +37,10 @@ import (
 
 const (
 	// builtInValkey is the name of the built-in Valkey's Service and Secret, in the control plane's namespace.
-	builtInStore = "gangway-gateway-store"
+	builtInValkey = "gangway-gateway-store"
 	// valkeyResync is how often the users are written to the server again. This fixes a server whose container
 	// restarted with a users file that the kubelet had not updated yet.
-	storeResync = 10 * time.Second
+	valkeyResync = 10 * time.Second
 
 	// annotationStoreUser marks a Secret that contains a Valkey user. Without it, the Secret would not be updated when
 	// the user is removed, because annotationApplied does not cover data.
@@ -50,15 +50,15 @@ const (
 	fileUsers  = "users.acl"
 )
 
-func builtInStoreAddress(namespace string) string {
-	return net.JoinHostPort(builtInStore+"."+namespace+".svc", "6379")
+func builtInValkeyAddress(namespace string) string {
+	return net.JoinHostPort(builtInValkey+"."+namespace+".svc", "6379")
 }
 
 // assignValkeyUser gives the Gateway's proxy Pods their own Valkey user, if they use the built-in Valkey. existing is
 // their current Secret, whose password is kept.
-func (r *reconciler) joinStore(ctx context.Context, d *dataPlane, existing *corev1.Secret) error {
+func (r *reconciler) assignValkeyUser(ctx context.Context, d *dataPlane, existing *corev1.Secret) error {
 	url, err := valkeyurl.Parse(d.parameters.Settings[keyStore])
-	if isBuiltIn := err == nil && url.Address == builtInStoreAddress(r.Namespace); !isBuiltIn {
+	if isBuiltIn := err == nil && url.Address == builtInValkeyAddress(r.Namespace); !isBuiltIn {
 		return nil
 	}
 	name := client.ObjectKey{Namespace: d.gateway.Namespace, Name: d.meta().Name}
@@ -69,18 +69,18 @@ func (r *reconciler) joinStore(ctx context.Context, d *dataPlane, existing *core
 			return fmt.Errorf("read Secret %s: %w", name, err)
 		}
 	}
-	d.storePassword, d.parameters.RateLimitStoreSecret = cmp.Or(passwordIn(existing), rand.Text()), name.Name
+	d.valkeyPassword, d.parameters.RateLimitStoreSecret = cmp.Or(passwordIn(existing), rand.Text()), name.Name
 	return nil
 }
 
 // addValkeyUser adds the user name, password and key prefix for the built-in Valkey to the proxy Pods' Secret.
-func (d dataPlane) addStoreUser(secret *corev1.Secret) {
-	if d.storePassword == "" {
+func (d dataPlane) addValkeyUser(secret *corev1.Secret) {
+	if d.valkeyPassword == "" {
 		return
 	}
 	gateway := client.ObjectKeyFromObject(d.gateway)
 	secret.Data[corev1.BasicAuthUsernameKey] = []byte(valkeyacl.Name(gateway))
-	secret.Data[corev1.BasicAuthPasswordKey] = []byte(d.storePassword)
+	secret.Data[corev1.BasicAuthPasswordKey] = []byte(d.valkeyPassword)
 	secret.Data[filePrefix] = []byte(valkeyacl.Prefix(gateway))
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, annotationStoreUser, valkeyacl.Name(gateway))
 }
@@ -107,9 +107,9 @@ type valkeyReconciler struct {
 	failure string
 }
 
-func setUpStore(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
+func setUpValkey(mgr ctrl.Manager, owned cache.Cache, namespace string) error {
 	r := &valkeyReconciler{
-		name: types.NamespacedName{Namespace: namespace, Name: builtInStore}, address: builtInStoreAddress(namespace),
+		name: types.NamespacedName{Namespace: namespace, Name: builtInValkey}, address: builtInValkeyAddress(namespace),
 		cached: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
 	}
 	store := handler.EnqueueRequestsFromMapFunc(func(context.Context, client.Object) []reconcile.Request {
@@ -143,14 +143,14 @@ func (r *valkeyReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (
 	// Do not back off if the server is down: it reads the users from the Secret when it starts.
 	err = users.Apply(ctx, r.address)
 	if errors.Is(err, valkeyacl.ErrWrongPassword) {
-		err = fmt.Errorf("%w in Secret %s; delete the Pod %s-0 so that its replacement reads the Secret", err, r.name, builtInStore)
+		err = fmt.Errorf("%w in Secret %s; delete the Pod %s-0 so that its replacement reads the Secret", err, r.name, builtInValkey)
 	}
 	failure := fmt.Sprint(err)
 	if err != nil && failure != r.failure {
 		log.FromContext(ctx).Info("The running store does not get changes of its users", "reason", failure)
 	}
 	r.failure = failure
-	return reconcile.Result{RequeueAfter: storeResync}, nil
+	return reconcile.Result{RequeueAfter: valkeyResync}, nil
 }
 
 // passwords returns the Valkey passwords in the proxy Pods' Secrets, by Gateway. Anyone can put the data plane labels

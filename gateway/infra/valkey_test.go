@@ -94,7 +94,7 @@ func TestTheUsersOfTheBuiltInStoreFollowTheGateways(t *testing.T) {
 	f := newFixture(t)
 	f.useBuiltInStore()
 	// The store is in another namespace, so that the control plane of the fixture leaves it to this reconciler.
-	name, secret := client.ObjectKey{Namespace: server.Namespace(t, nil), Name: builtInStore}, &corev1.Secret{}
+	name, secret := client.ObjectKey{Namespace: server.Namespace(t, nil), Name: builtInValkey}, &corev1.Secret{}
 	newLeader := func(address string) *valkeyReconciler {
 		return &valkeyReconciler{name: name, address: address, cached: server.Client, owned: server.Client, live: server.Client, writer: server.Client}
 	}

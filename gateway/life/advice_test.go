@@ -18,8 +18,8 @@ var adviceToLower = regexp.MustCompile(`lower (\S*[rR]eplicas)(?: of (\w+)/\S+)?
 
 const adviceAgainstSurge = "set maxSurge to 0 and maxUnavailable to 1"
 
-func (m *member) waitsForRoom() bool {
-	return slices.ContainsFunc(m.pods(), isPending) || len(m.faults) > 0 || m.deployment.refusal != nil
+func (m *teamMember) waitsForCapacity() bool {
+	return slices.ContainsFunc(m.pods(), isPending) || len(m.failedWrites) > 0 || m.deployment.createErr != nil
 }
 
 func (w *world) why() string {
@@ -37,25 +37,25 @@ func (w *world) expectReady() {
 	if !meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
 		w.violate("not Ready: %v", w.conditions())
 	}
-	answer := w.why()
-	if !strings.Contains(answer, " is Ready: ") {
-		w.violate("why contradicts the status: %s", answer)
+	explanation := w.why()
+	if !strings.Contains(explanation, " is Ready: ") {
+		w.violate("why contradicts the status: %s", explanation)
 	}
 }
 
-func (m *member) followAdvice() {
+func (m *teamMember) followAdvice() {
 	isAtRest := m.team.rest()
-	if !isAtRest || !m.waitsForRoom() {
+	if !isAtRest || !m.waitsForCapacity() {
 		return
 	}
-	answer, lackedReplicas := m.why(), m.placedReplicas() < m.replicas()
-	advice := adviceToLower.FindAllStringSubmatch(answer, -1)
+	explanation, lackedReplicas := m.why(), m.placedReplicas() < m.replicas()
+	advice := adviceToLower.FindAllStringSubmatch(explanation, -1)
 	switch {
 	case len(advice) > 0:
 		for _, a := range advice {
 			m.lower(a[1], a[2], a[3])
 		}
-	case strings.Contains(answer, adviceAgainstSurge):
+	case strings.Contains(explanation, adviceAgainstSurge):
 		m.apply(func(model manifest) { model.setBudget(0, 1) })
 	default:
 		return
@@ -64,15 +64,15 @@ func (m *member) followAdvice() {
 	m.noteChange()
 	m.team.rest()
 	// A node drain adds a second wait, for a replacement replica, and lowering the replica count cannot end that wait.
-	onlyStandInWaits := standInStillWaits.Applies(m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas())
-	if m.waitsForRoom() && !onlyStandInWaits {
+	onlyReplacementWaits := replacementStillWaits.Applies(m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas())
+	if m.waitsForCapacity() && !onlyReplacementWaits {
 		m.violate("advice in vain: %s still waits: %s", m, m.why())
 	}
 }
 
 // lower follows the advice to lower a replica count. The field belongs to the model or a schedule window if kind is
 // empty, and otherwise to the ModelAutoscaler or RoleScalingAdapter that kind names.
-func (m *member) lower(field, kind, to string) {
+func (m *teamMember) lower(field, kind, to string) {
 	if index, isWindow := strings.CutPrefix(strings.TrimSuffix(field, "].minReplicas"), "schedules["); isWindow {
 		m.windows[number(index)].replicas = number(to)
 		m.editAutoscaler(func(spec *gangwayv1alpha1.ModelAutoscalerSpec) {

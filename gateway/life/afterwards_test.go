@@ -30,7 +30,7 @@ func (w *world) checkNoDrainIsLeft() {
 			w.violate("drain left: Pod %s has the annotations %v", p.Name, p.Annotations)
 		}
 	}
-	if w.sleepSettings().HoldsRequests {
+	if w.scaleToZeroSettings().HoldsRequests {
 		w.violate("requests held: the model takes no turn")
 	}
 }
@@ -50,11 +50,11 @@ func (m manifest) isServer(p *corev1.Pod) bool {
 // backoffs expire, and checks that the model has fully recovered.
 func (w *world) endTroubles() {
 	w.tell("# All troubles end, and a request comes.")
-	w.wake()
-	w.setRoom("has-room")
+	w.activate()
+	w.setCapacity("has-room")
 	w.repairNodes()
 	w.finishNodeDrains()
-	w.apply(manifest.mend)
+	w.apply(manifest.fix)
 	if **editable(w.model()).replicas == 0 {
 		w.scale("1")
 	}
@@ -73,9 +73,9 @@ func (w *world) finishNodeDrains() {
 	if ms == nil {
 		return
 	}
-	for _, standIn := range ms.Status.StandIns {
+	for _, replacement := range ms.Status.StandIns {
 		for _, p := range w.pods() {
-			if standIn.Node != "" && named[*corev1.Node](w.store, standIn.Node).Spec.Unschedulable && p.Spec.NodeName == standIn.Node {
+			if replacement.Node != "" && named[*corev1.Node](w.store, replacement.Node).Spec.Unschedulable && p.Spec.NodeName == replacement.Node {
 				w.tell("kubectl delete pod %s", p.Name)
 				w.noteFailure([]*corev1.Pod{p})
 				w.delete(p)
@@ -86,7 +86,7 @@ func (w *world) finishNodeDrains() {
 
 // fix undoes the edits that keep the model from serving or its rollout from finishing: a failing image, missing weights
 // or a missing draft model, a pause and a partition.
-func (m manifest) mend() {
+func (m manifest) fix() {
 	for _, c := range m.containers {
 		*c.image = strings.TrimSuffix(failingTags.ReplaceAllString(*c.image, ""), flawOf(*c.image).tag)
 	}
@@ -111,7 +111,7 @@ func (w *world) checkPodsFollowSpec() {
 		}
 	}
 	if wanted := int(**m.replicas * podsOfReplica); len(w.pods()) != wanted || !w.isHealthy() || w.hasOutdatedPods() {
-		w.violate("no recovery: the spec asks for %d Pods that are Ready and up to date, and the model has %v", wanted, w.census())
+		w.violate("no recovery: the spec asks for %d Pods that are Ready and up to date, and the model has %v", wanted, w.inventory())
 	}
 }
 

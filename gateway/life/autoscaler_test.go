@@ -132,7 +132,7 @@ func (a *autoscaler) total() (total demand.Total) {
 	total.ByName = map[string]int{}
 	for name, requests := range a.world.load {
 		got := a.world.ask(name)
-		if got.failure != "" && !got.wakes {
+		if got.failure != "" && !got.activates {
 			continue
 		}
 		total.Requests[demand.Main].Open += requests

@@ -104,7 +104,7 @@ func (w *world) mayCacheOtherKernels(ms *workloadv1alpha1.ModelServing, pod *cor
 // isGroupDown reports whether any Pod in pod's ServingGroup has failed, is not Ready, or has to leave its node.
 func (w *world) isGroupDown(pod *corev1.Pod) bool {
 	isDown := func(p *corev1.Pod) bool { return replicaOf(p) == replicaOf(pod) && !isReady(p) }
-	return w.struck.Has(pod.UID) || w.displaced.Has(pod.UID) || slices.ContainsFunc(w.pods(), isDown)
+	return w.affectedByFailure.Has(pod.UID) || w.displaced.Has(pod.UID) || slices.ContainsFunc(w.pods(), isDown)
 }
 
 // returnsToOtherFlags reports whether a percentage partition takes pod's replica back to the current revision, and that

@@ -40,8 +40,8 @@ func (w *world) choose(name string) map[*world]int {
 	}
 	chosen := map[*world]int{}
 	for conversation := uint64(0); conversation < conversations && len(shares) > 0; conversation++ {
-		answers, _ := modelrouting.Choose(conversation, shares)
-		chosen[models[answers]]++
+		chosenIndex, _ := modelrouting.Choose(conversation, shares)
+		chosen[models[chosenIndex]]++
 	}
 	return chosen
 }
@@ -73,10 +73,10 @@ func (w *world) checkSharedNames() {
 		if !w.match(name).rules.SharesAlias || !w.peer.match(name).rules.SharesAlias {
 			continue
 		}
-		canBeAnswered := w.ask(name).failure == "" || w.peer.ask(name).failure == ""
+		canBeServed := w.ask(name).failure == "" || w.peer.ask(name).failure == ""
 		for m := range w.choose(name) {
 			hasLostAlias := sharedAliasLost.Applies(m == w && slices.Contains(list(editable(w.model()).aliases), name) && w.hasLostAdapterToPeer())
-			if got := m.ask(name); got.failure != "" && canBeAnswered && !hasLostAlias {
+			if got := m.ask(name); got.failure != "" && canBeServed && !hasLostAlias {
 				w.violate("wrong model: %q gets %s from %s, although the other model can answer", name, got.failure, m.name)
 			}
 		}
@@ -93,12 +93,12 @@ func (w *world) checkChoicesAtRest() {
 	w.checkFallback(w.peer, w)
 	for _, name := range editable(w.peer.model()).names() {
 		if w.lists(name) {
-			w.checkShares(name)
+			w.checkTrafficWeights(name)
 		}
 	}
 }
 
-func (w *world) checkShares(name string) {
+func (w *world) checkTrafficWeights(name string) {
 	own, peer := editable(w.model()), editable(w.peer.model())
 	isWeighted := func(m manifest) bool { return *m.weight != nil && slices.Contains(list(m.aliases), name) }
 	isShared := isWeighted(own) && isWeighted(peer)
@@ -106,11 +106,11 @@ func (w *world) checkShares(name string) {
 	switch {
 	case len(without) > 0 && meta.IsStatusConditionTrue(without[0].conditions(), workloadv1alpha1.ConditionRouteReady):
 		w.violate("silent conflict: %s does not get %q", without[0].name, name)
-	case sharesAwaitWeights.Applies(own.lacksWeights()): // Until the download finishes, the model's names keep their earlier meaning.
+	case aliasAwaitsDownload.Applies(own.lacksWeights()): // Until the download finishes, the model's names keep their earlier meaning.
 	case isShared && len(without) != 0, !isShared && len(without) != 1:
 		w.violate("wrong holders: %d routes have %q", 2-len(without), name)
 	case isShared && **own.weight+**peer.weight > 0 && w.ask(name).failure == "" && w.peer.ask(name).failure == "":
-		w.comparedShares++
+		w.weightComparisons++
 		part := float64(**own.weight) / float64(**own.weight+**peer.weight)
 		chance := 4 * math.Sqrt(conversations*part*(1-part))
 		if got := w.choose(name)[w]; math.Abs(float64(got)-conversations*part) > chance {
@@ -146,8 +146,8 @@ func TestWeightsAndFallbacksChangeNoPod(t *testing.T) {
 		w, _ := l.live(life{kind + " alias"})
 		pods := w.pods()
 		w.play("edit weight=90,fallback=peer", "peer alias=chat,weight=10", "rest", "edit weight=0", "rest", "delete-peer", "rest")
-		if w.violation != nil || w.comparedShares != 2 || !slices.Equal(pods, w.pods()) {
-			t.Errorf("%s: %v after %d comparisons of the shares, or its Pods have changed", kind, w.violation, w.comparedShares)
+		if w.violation != nil || w.weightComparisons != 2 || !slices.Equal(pods, w.pods()) {
+			t.Errorf("%s: %v after %d comparisons of the shares, or its Pods have changed", kind, w.violation, w.weightComparisons)
 		}
 		if !meta.IsStatusConditionFalse(w.conditions(), "FallbackResolved") || !meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
 			t.Errorf("%s: without its fallback, it has the conditions %v", kind, w.conditions())

@@ -27,7 +27,7 @@ type lastMove struct {
 	// lacking is the number of the model's Pods that had no node before the move.
 	lacking int
 	// competitors holds the Pods of other models and tools that were waiting for a node.
-	rivals sets.Set[types.UID]
+	competitors sets.Set[types.UID]
 }
 
 // crowdFeatures lists the optional features of the model whose engines fail, each with the percentage of lives that use
@@ -78,16 +78,16 @@ func (t *team) repairGPUs() {
 }
 
 func (w *world) lackingPods() int {
-	return len(only(w.pods(), func(p *corev1.Pod) bool { return isPending(p) && !w.isStandIn(p) }))
+	return len(only(w.pods(), func(p *corev1.Pod) bool { return isPending(p) && !w.isReplacement(p) }))
 }
 
 // noteMove takes the lastMove snapshot. It is called when the manager has begun a move, or has let a replacement
 // replica take over from a replica that fails to start.
 func (w *world) noteMove() {
-	w.lastMove = lastMove{at: w.now, generation: w.model().GetGeneration(), lacking: w.lackingBeforePlan, rivals: sets.New[types.UID]()}
+	w.lastMove = lastMove{at: w.now, generation: w.model().GetGeneration(), lacking: w.lackingBeforePlan, competitors: sets.New[types.UID]()}
 	for _, p := range only(w.allPods(), isPending) {
 		if modelOf(p) != w.name {
-			w.lastMove.rivals.Insert(p.UID)
+			w.lastMove.competitors.Insert(p.UID)
 		}
 	}
 }
@@ -108,7 +108,7 @@ func (w *world) checkMoveKeepsGPUs() {
 		return // The waiting Pods belong to another ServingGroup, which the rollout has deleted.
 	}
 	for _, p := range only(w.allPods(), isPlaced) {
-		if move.rivals.Has(p.UID) {
+		if move.competitors.Has(p.UID) {
 			w.violate("move costs GPUs: %s has moved a replica, whose Pods now wait while Pod %s has a node", w.name, p.Name)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 // deletionCauses holds the Pods that the manager may delete, grouped by cause. A removal is not canceled once it has
 // begun, so a Pod that is being removed keeps its cause.
-type grounds struct {
+type deletionCauses struct {
 	// recovering holds the Pods that have failed, or whose ServingGroup has not been Ready since one of its Pods
 	// failed.
 	recovering sets.Set[types.UID]
@@ -35,12 +35,12 @@ type grounds struct {
 func roleOf(p *corev1.Pod) string { return p.Labels[names.LabelRole] }
 
 // noteDeletionCauses updates the sets of Pods that the manager may delete. It runs before each manager pass.
-func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
+func (w *world) noteDeletionCauses(ms *workloadv1alpha1.ModelServing) {
 	pods := w.pods()
 	keep := func(before sets.Set[types.UID], holds func(*corev1.Pod) bool) sets.Set[types.UID] {
 		now := sets.New[types.UID]()
 		for _, p := range pods {
-			if holds(p) || before.Has(p.UID) && w.isOnItsWayOut(p) {
+			if holds(p) || before.Has(p.UID) && w.isBeingRemoved(p) {
 				now.Insert(p.UID)
 			}
 		}
@@ -51,9 +51,9 @@ func (w *world) noteGrounds(ms *workloadv1alpha1.ModelServing) {
 	}))
 	staying := only(pods, func(p *corev1.Pod) bool { return w.removalReason(p) != "ScaleDown" })
 	w.forgetRecoveredGroups(ms, pods)
-	w.recovering = keep(w.recovering, func(p *corev1.Pod) bool { return w.struck.Has(p.UID) || w.failedGroups.Has(replicaOf(p)) })
+	w.recovering = keep(w.recovering, func(p *corev1.Pod) bool { return w.affectedByFailure.Has(p.UID) || w.failedGroups.Has(replicaOf(p)) })
 	w.surplus = keep(w.surplus, func(p *corev1.Pod) bool { return w.isSurplus(ms, staying, p) })
-	w.displaced = keep(w.displaced, func(p *corev1.Pod) bool { return leaving.Has(replicaOf(p)) || w.isStandIn(p) })
+	w.displaced = keep(w.displaced, func(p *corev1.Pod) bool { return leaving.Has(replicaOf(p)) || w.isReplacement(p) })
 	w.unplaced = keep(w.unplaced, func(p *corev1.Pod) bool {
 		isPendingSibling := func(other *corev1.Pod) bool { return isPending(other) && replicaOf(other) == replicaOf(p) }
 		return !w.haveServed.Has(p.UID) && (w.quota() != nil || slices.ContainsFunc(pods, isPendingSibling))
@@ -72,7 +72,7 @@ func (w *world) forgetRecoveredGroups(ms *workloadv1alpha1.ModelServing, pods []
 	if w.failedGroups.Len() == 0 {
 		return
 	}
-	replaced := replicasOf(only(pods, func(p *corev1.Pod) bool { return !w.struck.Has(p.UID) }))
+	replaced := replicasOf(only(pods, func(p *corev1.Pod) bool { return !w.affectedByFailure.Has(p.UID) }))
 	down := replicasOf(only(pods, func(p *corev1.Pod) bool { return !isReady(p) }))
 	size := 0
 	for _, role := range ms.Spec.Template.Roles {
@@ -100,7 +100,7 @@ func (w *world) isSurplus(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod,
 		}
 	}
 	i := slices.IndexFunc(ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool { return role.Name == roleOf(pod) })
-	return w.maySleep() || groups.Len() > int(*ms.Spec.Replicas) || i < 0 || ofRole.Len() > int(*ms.Spec.Template.Roles[i].Replicas)
+	return w.mayScaleToZero() || groups.Len() > int(*ms.Spec.Replicas) || i < 0 || ofRole.Len() > int(*ms.Spec.Template.Roles[i].Replicas)
 }
 
 // whyNeedless explains why the manager should not have deleted pod for the given reason. It returns "" if the deletion
@@ -118,7 +118,7 @@ func (w *world) whyNeedless(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, 
 		return w.whyNoRollout(ms, pod)
 	case "ScaleDown":
 		if !w.isIdle && *ms.Spec.Replicas > 0 {
-			w.forgetStarts(pod)
+			w.forgetStartups(pod)
 		}
 		return unless(w.surplus.Has(pod.UID), "neither the model nor its role has too many replicas")
 	case "StandIn":

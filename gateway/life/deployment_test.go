@@ -26,7 +26,7 @@ type deployment struct {
 	generation int64
 	replicas   int
 	// createErr is the error from a failed Pod creation in the last round, or nil.
-	refusal error
+	createErr error
 	// shrankAt is when the Deployment's replica count was last lowered.
 	shrankAt time.Time
 }
@@ -65,10 +65,10 @@ func (w *world) runDeployment() {
 	default:
 		c.roll(d.Spec.Strategy.RollingUpdate)
 	}
-	c.refusal = nil
+	c.createErr = nil
 	for _, set := range c.sets {
 		for range set.replicas - len(set.pods) {
-			c.refusal = cmp.Or(c.refusal, w.createPod(set.newPod(d, w.version)))
+			c.createErr = cmp.Or(c.createErr, w.createPod(set.newPod(d, w.version)))
 		}
 		for _, p := range set.pods[:max(0, len(set.pods)-set.replicas)] {
 			w.delete(p)
@@ -244,9 +244,9 @@ func (c *deployment) status(d *appsv1.Deployment) appsv1.DeploymentStatus {
 		status.UnavailableReplicas += int32(set.replicas)
 	}
 	status.AvailableReplicas, status.UnavailableReplicas = status.ReadyReplicas, max(0, status.UnavailableReplicas-status.ReadyReplicas)
-	if c.refusal != nil {
+	if c.createErr != nil {
 		status.Conditions = []appsv1.DeploymentCondition{
-			{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: c.refusal.Error()},
+			{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: c.createErr.Error()},
 		}
 	}
 	return status

@@ -84,22 +84,22 @@ func drawBrokenGPUs(random *rand.Rand) life {
 
 // noteCrashOn records a crash on p's node, and a failed startup if p is not Ready. It is called just before the engine
 // exits.
-func (m *member) noteCrashOn(p *corev1.Pod) {
+func (m *teamMember) noteCrashOn(p *corev1.Pod) {
 	m.lastCrashOn[p.Spec.NodeName] = m.now
 	if !isReady(p) {
 		m.failedStartsOn[p.Spec.NodeName]++
 	}
 }
 
-func (m *member) mayExclude(node string) bool {
+func (m *teamMember) mayExclude(node string) bool {
 	at, hasCrashed := m.lastCrashOn[node]
 	return hasCrashed && m.Since(at) <= exclusionLimit && editable(m.model()).leavesFailingNodes()
 }
 
 // checkExclusion checks that the model excludes only nodes on which it has recently failed, and that it stays off these
 // nodes. It runs after each pass of the control plane's leader.
-func (m *member) checkExclusion() {
-	for _, node := range m.turn().Excluded() {
+func (m *teamMember) checkExclusion() {
+	for _, node := range m.swapState().Excluded() {
 		isThere := func(p *corev1.Pod) bool { return p.Spec.NodeName == node && isPlaced(p) }
 		switch {
 		case !m.mayExclude(node):
@@ -112,35 +112,35 @@ func (m *member) checkExclusion() {
 
 // checkRetry checks that m respects its backoff between attempts to leave a failing node. It is called when victim, a
 // working model, is swapped out for such an attempt.
-func (m *member) checkRetry(victim *member) {
+func (m *teamMember) checkRetry(victim *teamMember) {
 	if m.retriedAt.Equal(m.now) || len(m.failedStartsOn) == 0 {
 		return // The swap has several victims, or it only avoids a node that failed before the model last served.
 	}
 	if m.retries > 0 && m.Since(m.retriedAt) < backOff(m.retries) {
 		m.violate("displaced again: %s is swapped out for %s, which has displaced working models in vain %d times", victim, m, m.retries)
 	}
-	m.retries, m.retriedAt, m.mayWaitUntil = m.retries+1, m.now, m.now.Add(backOff(m.failedTurns+1))
+	m.retries, m.retriedAt, m.mayWaitUntil = m.retries+1, m.now, m.now.Add(backOff(m.failedSwaps+1))
 }
 
 // checkStranding checks that a model which keeps failing on a broken GPU gets an available healthy node within
 // swapTime. It runs after each round.
-func (m *member) checkStranding(elapsed time.Duration) {
+func (m *teamMember) checkStranding(elapsed time.Duration) {
 	switch {
 	case !m.isOwedHealthyNode():
 		m.strandedFor = 0
 	case !slices.ContainsFunc(m.allPods(), isTerminating):
 		m.strandedFor += elapsed
 	}
-	if m.strandedFor > turnTime && !rolloutDelaysSwap.Applies(m.hasOutdatedPods() && m.strandedFor <= turnTime+progressDeadline) {
-		m.violate("stranded: %s has failed to start on %v although it could have a healthy node, and says: %s", m, m.failedStartsOn, m.asleep().Message)
+	if m.strandedFor > swapTime && !rolloutDelaysSwap.Applies(m.hasOutdatedPods() && m.strandedFor <= swapTime+progressDeadline) {
+		m.violate("stranded: %s has failed to start on %v although it could have a healthy node, and says: %s", m, m.failedStartsOn, m.asleepCondition().Message)
 	}
 }
 
-func (m *member) isOwedHealthyNode() bool {
+func (m *teamMember) isOwedHealthyNode() bool {
 	hasFailedThere := func(p *corev1.Pod) bool {
 		return m.machineOf(p).hasBrokenGPU && m.failedStartsOn[p.Spec.NodeName] >= startsBeforeASwap
 	}
-	if !m.takesTurns() || !editable(m.model()).leavesFailingNodes() || m.serves() || !m.wasWanted(0) || !slices.ContainsFunc(m.pods(), hasFailedThere) {
+	if !m.usesSwapping() || !editable(m.model()).leavesFailingNodes() || m.serves() || !m.wasWanted(0) || !slices.ContainsFunc(m.pods(), hasFailedThere) {
 		return false
 	}
 	isLoadingElsewhere := func(p *corev1.Pod) bool {
@@ -150,9 +150,9 @@ func (m *member) isOwedHealthyNode() bool {
 	if slices.ContainsFunc(m.pods(), isLoadingElsewhere) || retryBacksOff.Applies(m.now.Before(m.mayWaitUntil) || len(m.failedStartsOn) > maxMoves) {
 		return false
 	}
-	idle := m.team.those(func(other *member) bool {
-		return other != m && other.takesTurns() && other.isSpare() && !other.outranks(m) && other.canYield()
+	idle := m.team.membersWhere(func(other *teamMember) bool {
+		return other != m && other.usesSwapping() && other.isSpare() && !other.outranks(m) && other.canYield()
 	})
 	isUnusable := func(node string) bool { return m.mayExclude(node) || m.machine(node).hasBrokenGPU }
-	return m.fitsAvoiding(isUnusable, idle) && !turnHasRival.Applies(m.hasRival(idle) || m.team.hasForeignRival())
+	return m.fitsAvoiding(isUnusable, idle) && !swapHasCompetitor.Applies(m.hasCompetitor(idle) || m.team.hasForeignCompetitor())
 }

@@ -53,8 +53,8 @@ func failureSteps() []step {
 		{"repair", 4, nil, func(w *world, _ string) { w.repairNodes() }},
 		{"has", 0, nil, (*world).expect},
 		{"why-says", 0, nil, func(w *world, text string) {
-			if answer := w.why(); !strings.Contains(answer, text) {
-				w.violate("unexpected: why lacks %q: %s", text, answer)
+			if explanation := w.why(); !strings.Contains(explanation, text) {
+				w.violate("unexpected: why lacks %q: %s", text, explanation)
 			}
 		}},
 	}
@@ -84,7 +84,7 @@ func withFailures(script life, random *rand.Rand) life {
 
 // onNode returns a step function that calls inject for the node of the first or last Pod whose kubelet is still
 // reporting. story is the transcript line, with %s for the node's name.
-func onNode(story string, strike func(w *world, node string)) func(*world, string) {
+func onNode(story string, inject func(w *world, node string)) func(*world, string) {
 	return func(w *world, which string) {
 		pods := only(w.pods(), func(p *corev1.Pod) bool {
 			return isPlaced(p) && !w.machineOf(p).isSilent()
@@ -94,7 +94,7 @@ func onNode(story string, strike func(w *world, node string)) func(*world, strin
 		}
 		if len(pods) > 0 {
 			w.tell("# "+story, pods[0].Spec.NodeName)
-			strike(w, pods[0].Spec.NodeName)
+			inject(w, pods[0].Spec.NodeName)
 			w.reportDeployment()
 		}
 	}
@@ -186,10 +186,10 @@ var measures = map[string]func(*world) int{
 	"pods":            func(w *world) int { return len(w.pods()) },
 	"ready":           func(w *world) int { return len(only(w.pods(), isReady)) },
 	"sound-servers":   func(w *world) int { return len(only(w.servers(), isSound)) },
-	"doomed-servers":  func(w *world) int { return len(only(w.servers(), w.isGoingAway)) },
+	"doomed-servers":  func(w *world) int { return len(only(w.servers(), w.isDisrupted)) },
 	"failed-requests": func(w *world) int { return w.failedRequests },
 	"holds":           func(w *world) int { return w.holds },
-	"suspects":        func(w *world) int { return w.suspects },
+	"suspects":        func(w *world) int { return w.blamedPods },
 	"moves":           func(w *world) int { return w.allMoves },
 	// "writes" counts the writes since the previous "has" step.
 	"writes": func(w *world) int { return w.version - w.expectedAt },

@@ -62,7 +62,7 @@ type fairness struct {
 
 // observeFairness updates the model's fairness state. It runs after each round, before checkFairness runs for any
 // model.
-func (m *member) observeFairness() {
+func (m *teamMember) observeFairness() {
 	m.hadServer = m.serves()
 	if !m.serves() || !m.isInUse() {
 		m.busySince = m.now
@@ -71,9 +71,9 @@ func (m *member) observeFairness() {
 	switch {
 	case m.placedReplicas() > 0:
 		m.requestedAt, m.waitingSince = cmp.Or(m.waitingSince, m.requestedAt), time.Time{}
-	case m.hasHeldRequest():
+	case m.hasBufferedRequest():
 		m.waitingSince = cmp.Or(m.waitingSince, m.now)
-	case m.Since(m.heldAt) > lag:
+	case m.Since(m.bufferedAt) > lag:
 		m.waitingSince = time.Time{}
 	}
 }
@@ -81,25 +81,25 @@ func (m *member) observeFairness() {
 // noteIdlePeriod updates pausableAt if the model has no server or has been idle long enough to be paused. Besides
 // running after each round, it runs just before a request ends an idle period, because the period can fall entirely
 // between two rounds.
-func (m *member) noteIdlePeriod() {
+func (m *teamMember) noteIdlePeriod() {
 	if !m.serves() || min(m.Since(m.usedAt), m.Since(m.windowAt)) >= yieldTime+confirmationTime {
 		m.pausableAt = m.now
 	}
 }
 
-func (m *member) checkFairness(elapsed time.Duration) {
+func (m *teamMember) checkFairness(elapsed time.Duration) {
 	m.checkStarvation(elapsed)
 	m.checkPause(elapsed)
 }
 
-func (m *member) isWaitingForGPUs() bool { return !m.waitingSince.IsZero() }
+func (m *teamMember) isWaitingForGPUs() bool { return !m.waitingSince.IsZero() }
 
-func (m *member) isLoading() bool { return m.placedReplicas() > 0 && !m.serves() }
+func (m *teamMember) isLoading() bool { return m.placedReplicas() > 0 && !m.serves() }
 
 // pauseLimit returns how long the model's requests may be buffered while it has a server.
-func (m *member) pauseLimit() time.Duration { return min(m.sleepSettings().Hold/2, maxPause) }
+func (m *teamMember) pauseLimit() time.Duration { return min(m.scaleToZeroSettings().Hold/2, maxPause) }
 
-func (m *member) checkStarvation(elapsed time.Duration) {
+func (m *teamMember) checkStarvation(elapsed time.Duration) {
 	victims, isOwedGPUs := m.intermittentVictims()
 	if !isOwedGPUs {
 		m.starvingSince, m.starvedFor = time.Time{}, 0
@@ -107,8 +107,10 @@ func (m *member) checkStarvation(elapsed time.Duration) {
 	}
 	m.starvingSince = cmp.Or(m.starvingSince, m.now)
 	// A model that was requested at about the same time may load first. Loading a model that was requested later is no excuse.
-	loadsFirst := func(v *member) bool { return v.isLoading() && v.requestedAt.Before(m.starvingSince.Add(time.Minute)) }
-	wasAhead := func(other *member) bool {
+	loadsFirst := func(v *teamMember) bool {
+		return v.isLoading() && v.requestedAt.Before(m.starvingSince.Add(time.Minute))
+	}
+	wasAhead := func(other *teamMember) bool {
 		return other.placedAt.Equal(m.now) && other.requestedAt.Before(m.waitingSince.Add(lag))
 	}
 	switch {
@@ -131,38 +133,38 @@ func (m *member) checkStarvation(elapsed time.Duration) {
 
 // intermittentVictims returns the models that hold GPUs, may be swapped out for m, and are idle from time to time. isOwedGPUs is
 // true if requests are waiting for m, and swapping out those models would make it fit.
-func (m *member) intermittentVictims() (victims []*member, isOwedGPUs bool) {
+func (m *teamMember) intermittentVictims() (victims []*teamMember, isOwedGPUs bool) {
 	if !m.isWaitingForGPUs() || !m.canBeSwappedIn() {
 		return nil, false
 	}
-	victims = m.team.those(func(v *member) bool {
+	victims = m.team.membersWhere(func(v *teamMember) bool {
 		return v.placedReplicas() > 0 && m.mayDisplace(v) && !v.isInWindow() && !v.hasFailingImage() && v.Since(v.pausableAt) <= maxPause
 	})
-	if !m.fitsAvoiding(m.mayExclude, victims) || starvesBesideRival.Applies(m.hasRival(victims) || m.team.hasForeignRival()) {
+	if !m.fitsAvoiding(m.mayExclude, victims) || starvesBesideCompetitor.Applies(m.hasCompetitor(victims) || m.team.hasForeignCompetitor()) {
 		return nil, false
 	}
 	// A victim whose requests time out sooner than maxPause allows cannot be paused until the others are idle. One such
 	// victim can still be swapped out last.
-	needsLongerHold := func(last *member) bool {
-		return !m.fitsWithout(slices.DeleteFunc(slices.Clone(victims), func(v *member) bool { return v != last && v.pauseLimit() < maxPause }))
+	needsLongerHold := func(last *teamMember) bool {
+		return !m.fitsWithout(slices.DeleteFunc(slices.Clone(victims), func(v *teamMember) bool { return v != last && v.pauseLimit() < maxPause }))
 	}
-	cannotPause := needsLongerHold(nil) && !slices.ContainsFunc(victims, func(v *member) bool { return !needsLongerHold(v) })
+	cannotPause := needsLongerHold(nil) && !slices.ContainsFunc(victims, func(v *teamMember) bool { return !needsLongerHold(v) })
 	return victims, !victimsCannotPause.Applies(cannotPause)
 }
 
 // checkPause limits how long and how often a model's requests are buffered while its Pods could serve them.
-func (m *member) checkPause(elapsed time.Duration) {
+func (m *teamMember) checkPause(elapsed time.Duration) {
 	if !m.serves() {
 		m.pausedSince, m.pauseDebt = time.Time{}, 0
 		return
 	}
-	if !m.hasHeldRequest() {
+	if !m.hasBufferedRequest() {
 		m.pausedSince, m.pauseDebt = time.Time{}, max(0, m.pauseDebt-elapsed/servingPerPause)
 		return
 	}
 	m.pausedSince = cmp.Or(m.pausedSince, m.now)
 	m.pauseDebt += elapsed
-	waiting := m.team.those(func(other *member) bool {
+	waiting := m.team.membersWhere(func(other *teamMember) bool {
 		return other != m && other.wasWanted(servingPerPause*pauseBurst) && !other.serves()
 	})
 	switch {
@@ -176,8 +178,8 @@ func (m *member) checkPause(elapsed time.Duration) {
 
 // checkTimeout checks that a request did not time out because its model was paused, or while idle models occupied the
 // GPUs that it needed. It runs when a buffered request reaches holdSeconds.
-func (m *member) checkTimeout(r *request) {
-	hold := m.sleepSettings().Hold
+func (m *teamMember) checkTimeout(r *request) {
+	hold := m.scaleToZeroSettings().Hold
 	hasServer := len(m.offerFor(r.askedFor).pods) > 0 && m.serves()
 	switch {
 	case hasServer && !m.pausedSince.IsZero():
@@ -186,15 +188,15 @@ func (m *member) checkTimeout(r *request) {
 			m.violate("timeout while paused: a request for %s timed out after %s, although the model has a server", m, hold)
 		}
 	case hold >= time.Minute && m.overdue >= hold:
-		m.violate("timeout beside idle GPUs: a request for %s timed out after %s, although %v were idle throughout", m, hold, m.whoMustGiveWay())
+		m.violate("timeout beside idle GPUs: a request for %s timed out after %s, although %v were idle throughout", m, hold, m.requiredVictims())
 	}
 }
 
 // couldSwapOutNow reports whether some requested model would fit if a victim and the other idle models were swapped out. A pause
 // at such a moment belongs to an ordinary swap, not to a reservation.
-func (t *team) couldSwapOutNow(victim *member) bool {
-	idle := t.those(func(m *member) bool { return m == victim || m.hasFailed() || m.Since(m.busySince) <= lag })
-	return slices.ContainsFunc(t.members, func(m *member) bool { return m != victim && m.wasWanted(lag) && !m.serves() && m.fitsWithout(idle) })
+func (t *team) couldSwapOutNow(victim *teamMember) bool {
+	idle := t.membersWhere(func(m *teamMember) bool { return m == victim || m.hasFailed() || m.Since(m.busySince) <= lag })
+	return slices.ContainsFunc(t.members, func(m *teamMember) bool { return m != victim && m.wasWanted(lag) && !m.serves() && m.fitsWithout(idle) })
 }
 
 // checkVictimsStopTogether checks that when a model begins to stop for a swap, all other models whose GPUs are needed
@@ -206,11 +208,11 @@ func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
 		wasRunning := len(only(victim.runningPods(before), isReady)) >= podsPerReplica && victim.hadServer
 		hasStopped := wasRunning && len(victim.runningPods(t.allPods())) == 0 && victim.isIdle
 		lastUse := slices.MaxFunc([]time.Time{victim.usedAt, victim.windowAt, victim.placedAt}, time.Time.Compare)
-		if !hasStopped || victim.replicas() == 0 || t.Since(lastUse) >= victim.sleepSettings().Idle {
+		if !hasStopped || victim.replicas() == 0 || t.Since(lastUse) >= victim.scaleToZeroSettings().Idle {
 			continue // The model has not stopped, or it has stopped for a reason other than a swap.
 		}
-		willFit := func(m *member) bool {
-			return m != victim && m.placedReplicas() == 0 && (m.wasWanted(lag) || !m.helpedAt.IsZero()) && m.fitsBesideRunningPods()
+		willFit := func(m *teamMember) bool {
+			return m != victim && m.placedReplicas() == 0 && (m.wasWanted(lag) || !m.othersYieldedAt.IsZero()) && m.fitsBesideRunningPods()
 		}
 		if !slices.ContainsFunc(t.members, willFit) {
 			t.violate("swapped out one by one: the Pods of %s are stopping, but no waiting model will fit afterwards", victim)
@@ -220,7 +222,7 @@ func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
 
 // runningPods returns the model's Pods that have nodes and are not stopping. A ModelServing that scales to zero first drains its
 // servers, and deletes all of its Pods in a later round.
-func (m *member) runningPods(all []*corev1.Pod) []*corev1.Pod {
+func (m *teamMember) runningPods(all []*corev1.Pod) []*corev1.Pod {
 	pods := only(all, func(p *corev1.Pod) bool { return modelOf(p) == m.name && isPlaced(p) })
 	if m.isIdle && slices.ContainsFunc(pods, func(p *corev1.Pod) bool { return podreport.DrainKey(p) != "" }) {
 		return nil
@@ -229,7 +231,7 @@ func (m *member) runningPods(all []*corev1.Pod) []*corev1.Pod {
 }
 
 // fitsBesideRunningPods reports whether a replica would fit once the stopping Pods are gone, if no Pending Pod came first.
-func (m *member) fitsBesideRunningPods() bool {
+func (m *teamMember) fitsBesideRunningPods() bool {
 	staying := only(m.allPods(), func(p *corev1.Pod) bool { return isPlaced(p) && modelOf(p) == "" })
 	for _, other := range m.team.members {
 		if other != m {

@@ -65,18 +65,18 @@ func (w *world) runManager() (hasPlanned bool) {
 	if !isDue && !slices.ContainsFunc(w.writes[w.planned:], w.isWatched) {
 		return false
 	}
-	w.planned, w.requeueAt, w.faults = w.version, time.Time{}, nil
+	w.planned, w.requeueAt, w.failedWrites = w.version, time.Time{}, nil
 	var requeueAfter time.Duration
 	if ms := w.modelServing(); ms != nil {
-		w.noteGrounds(ms)
+		w.noteDeletionCauses(ms)
 		snapshot := must(w.observer.ModelServing(context.Background(), ms))
 		p := plan.Compute(snapshot, w.now)
 		w.carryOut(p.Before)
 		w.carryOutSequences(p.Sequences)
-		if len(w.faults) == 0 {
+		if len(w.failedWrites) == 0 {
 			w.carryOut(p.After)
 		}
-		p.Status, _ = p.StatusAfter(snapshot, w.faults, w.now)
+		p.Status, _ = p.StatusAfter(snapshot, w.failedWrites, w.now)
 		if !equality.Semantic.DeepEqual(ms.Status, p.Status) {
 			w.put(&workloadv1alpha1.ModelServing{TypeMeta: ms.TypeMeta, ObjectMeta: ms.ObjectMeta, Spec: ms.Spec, Status: p.Status})
 		}
@@ -106,7 +106,7 @@ func (w *world) isWatched(change write) bool {
 	case *appsv1.Deployment:
 		return o.Name == w.name
 	case *corev1.ResourceQuota:
-		return len(w.faults) > 0
+		return len(w.failedWrites) > 0
 	case *discoveryv1.EndpointSlice, *corev1.Event:
 		return false
 	case *workloadv1alpha1.ModelServing, *aiinfrav1alpha1.VLLMService, *gatewayv1.HTTPRoute:
@@ -129,12 +129,12 @@ func (w *world) carryOutSequences(sequences []action.Sequence) {
 // createPodOf creates the Pod of an action and reports whether it succeeded. Like the manager, it creates no more Pods
 // in a pass after the first rejection.
 func (w *world) createPodOf(a action.Action) (isCreated bool) {
-	if len(w.faults) > 0 {
+	if len(w.failedWrites) > 0 {
 		return false
 	}
 	err := w.createPod(a.Object.(*corev1.Pod))
 	if err != nil {
-		w.faults = []action.Fault{{Action: a, Kind: action.QuotaExceeded, Message: err.Error()}}
+		w.failedWrites = []action.Fault{{Action: a, Kind: action.QuotaExceeded, Message: err.Error()}}
 	}
 	return err == nil
 }
@@ -202,7 +202,7 @@ func (w *world) writeRouteStatus() {
 	report.Annotate(reported)
 	reported.Status.Parents = nil
 	for _, parent := range w.translation.Routes[translate.RouteName{Kind: "HTTPRoute", NamespacedName: types.NamespacedName{Namespace: route.Namespace, Name: route.Name}}] {
-		parent.Conditions = slices.Concat(parent.Conditions, w.sleepConditions(), []metav1.Condition{report.Condition()})
+		parent.Conditions = slices.Concat(parent.Conditions, w.scaleToZeroConditions(), []metav1.Condition{report.Condition()})
 		reported.Status.Parents = append(reported.Status.Parents, parent)
 	}
 	if !reflect.DeepEqual(route.Status, reported.Status) {
@@ -212,7 +212,7 @@ func (w *world) writeRouteStatus() {
 
 // scaleToZeroConditions returns the route conditions that say whether the model is idle. For a team member, they come
 // from package scaletozero. For other models, they reflect the result of decideScaleToZero.
-func (w *world) sleepConditions() []metav1.Condition {
+func (w *world) scaleToZeroConditions() []metav1.Condition {
 	switch {
 	case w.team != nil:
 		return w.decided

@@ -79,11 +79,11 @@ func drawCanary(header []string, random *rand.Rand) life {
 func pick(random *rand.Rand, from ...string) string { return from[random.IntN(len(from))] }
 
 func drawStep(from []step, random *rand.Rand) string {
-	var urn []step
+	var choices []step
 	for _, s := range from {
-		urn = append(urn, slices.Repeat([]step{s}, s.weight)...)
+		choices = append(choices, slices.Repeat([]step{s}, s.weight)...)
 	}
-	s := urn[random.IntN(len(urn))]
+	s := choices[random.IntN(len(choices))]
 	if len(s.arguments) == 0 {
 		return s.name
 	}

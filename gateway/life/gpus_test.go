@@ -199,14 +199,14 @@ func (t *team) bind(p *gangwaytesting.PodWrapper) {
 	}
 	nodes = slices.DeleteFunc(nodes, func(node *corev1.Node) bool { return free[node] < gpusOf(p.Obj()) })
 	best := slices.MaxFunc(nodes, func(a, b *corev1.Node) int {
-		byRoom := free[a] - free[b]
+		byFreeGPUs := free[a] - free[b]
 		if t.packs {
-			byRoom = -byRoom
+			byFreeGPUs = -byFreeGPUs
 		}
 		if t.ignoresPreferences {
-			return byRoom
+			return byFreeGPUs
 		}
-		return cmp.Or(cmp.Compare(preference(p.Obj(), a), preference(p.Obj(), b)), byRoom)
+		return cmp.Or(cmp.Compare(preference(p.Obj(), a), preference(p.Obj(), b)), byFreeGPUs)
 	})
 	p.Status.Conditions = nil
 	p.Scheduled(t.now, best.Name)
@@ -275,7 +275,7 @@ func (t *team) setForeignPod(gpus string) {
 		_ = t.createPod(pod) // The other tool gives up if the quota is exhausted.
 	}
 	t.reportLimits()
-	t.noteUpset()
+	t.noteDisruption()
 }
 
 func inQueue() map[string]string {

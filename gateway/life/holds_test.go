@@ -26,18 +26,18 @@ import (
 const (
 	// enoughNewOnlyFailures is twice the number of failures on new Pods only that Gangway needs to hold a rollout.
 	// verdictRounds is how many rounds the evidence may take to get from the proxy Pods to the model's status.
-	enoughContradictions, verdictRounds = 10, 3
+	enoughNewOnlyFailures, verdictRounds = 10, 3
 )
 
 // rolloutAnalysis is what the checks for held rollouts have observed since the Pod template or holdRolloutOn was last
 // edited.
-type rolloutTrial struct {
+type rolloutAnalysis struct {
 	version, holdRolloutOn string
 	// newRequests counts the requests that reached a flawed Pod of this version. newOnlyFailures counts how many of
 	// them failed there while old Pods were available and all of these worked.
-	newRequests, contradictions int
-	overdueRounds               int
-	isHeld                      bool
+	newRequests, newOnlyFailures int
+	overdueRounds                int
+	isHeld                       bool
 	// flawedUnits is the number of ServingGroups or role replicas that had this version when the hold began. leaving
 	// holds the ServingGroups whose removal had already begun.
 	flawedUnits int
@@ -59,7 +59,7 @@ func (w *world) newVersion() string {
 }
 
 func (w *world) isOfNewVersion(p *corev1.Pod) bool {
-	return revisionOf(p) == w.trial.version
+	return revisionOf(p) == w.analysis.version
 }
 
 func (m manifest) holdsOn(status int) bool {
@@ -86,33 +86,33 @@ func (w *world) flawedUnits() int {
 	return units.units().Len()
 }
 
-func (w *world) noteLastResorts() {
+func (w *world) noteHeldPods() {
 	for _, p := range w.flawedPods() {
-		w.lastResorts[p.UID] = revisionOf(p)
+		w.heldPods[p.UID] = revisionOf(p)
 	}
 }
 
 // isHeldPod reports whether p runs a version whose rollout was held. It is false for a Pod that was updated in place
 // since the hold, because the Pod's new version is analyzed separately.
-func (w *world) isLastResort(p *corev1.Pod) bool {
-	version, wasHeld := w.lastResorts[p.UID]
+func (w *world) isHeldPod(p *corev1.Pod) bool {
+	version, wasHeld := w.heldPods[p.UID]
 	return wasHeld && version == revisionOf(p)
 }
 
-func (w *world) areLastResorts(pods []*corev1.Pod) bool {
-	return len(only(pods, w.isLastResort)) == len(pods)
+func (w *world) areHeldPods(pods []*corev1.Pod) bool {
+	return len(only(pods, w.isHeldPod)) == len(pods)
 }
 
 // checkHold checks that a rollout is held when there is enough evidence against its version, and only then, and that
 // the hold lasts. It runs after each manager pass.
 func (w *world) checkHold() {
-	m, t := editable(w.model()), &w.trial
+	m, t := editable(w.model()), &w.analysis
 	if m.holdRolloutOn == nil {
 		return
 	}
 	holdRolloutOn := cmp.Or(*m.holdRolloutOn, workloadv1alpha1.HoldOnServerErrors)
 	if t.holdRolloutOn != holdRolloutOn {
-		clear(w.lastResorts)
+		clear(w.heldPods)
 	}
 	// Until the Deployment controller has seen an edit, the status of a VLLMService describes the previous version.
 	if d := named[*appsv1.Deployment](w.store, w.name); d != nil && d.Generation != d.Status.ObservedGeneration {
@@ -122,20 +122,20 @@ func (w *world) checkHold() {
 		w.retryUnchangedRoles()
 	}
 	if t.version != w.newVersion() || t.holdRolloutOn != holdRolloutOn || **m.replicas == 0 {
-		*t = rolloutTrial{version: w.newVersion(), holdRolloutOn: holdRolloutOn}
+		*t = rolloutAnalysis{version: w.newVersion(), holdRolloutOn: holdRolloutOn}
 	}
-	isFlawedOld := func(p *corev1.Pod) bool { return !isSound(p) && !w.isOfNewVersion(p) && !w.isLastResort(p) }
+	isFlawedOld := func(p *corev1.Pod) bool { return !isSound(p) && !w.isOfNewVersion(p) && !w.isHeldPod(p) }
 	t.hasFlawedBaseline = t.hasFlawedBaseline || slices.ContainsFunc(w.served, isFlawedOld)
 	switch saysSo := w.saysNewRevisionFails(); {
 	case saysSo && !t.isHeld:
 		w.beginHold()
 	case t.isHeld && m.ms != nil:
 		w.checkHoldLasts()
-		w.noteLastResorts()
-	case !t.isHeld && t.contradictions >= enoughContradictions && 12*t.contradictions >= t.newRequests && slices.ContainsFunc(w.served, isSound):
+		w.noteHeldPods()
+	case !t.isHeld && t.newOnlyFailures >= enoughNewOnlyFailures && 12*t.newOnlyFailures >= t.newRequests && slices.ContainsFunc(w.served, isSound):
 		t.overdueRounds++
 		if t.overdueRounds > verdictRounds && !oldPodsFailToo.Applies(t.hasFlawedBaseline) {
-			w.violate("no hold: the new version has failed %d of %d requests that old Pods answer", t.contradictions, t.newRequests)
+			w.violate("no hold: the new version has failed %d of %d requests that old Pods answer", t.newOnlyFailures, t.newRequests)
 		}
 	}
 }
@@ -146,20 +146,20 @@ func (w *world) retryUnchangedRoles() {
 	hashes := revision.TemplateOf(w.modelServing()).RoleHashes
 	for _, p := range w.pods() {
 		if p.Labels[names.LabelRoleTemplateHash] == hashes[p.Labels[names.LabelRole]] {
-			delete(w.lastResorts, p.UID)
+			delete(w.heldPods, p.UID)
 		}
 	}
 }
 
 func (w *world) beginHold() {
-	m, t := editable(w.model()), &w.trial
+	m, t := editable(w.model()), &w.analysis
 	deservesIt := func(c container) bool { return m.holdsOn(flawOf(*c.image).status) }
 	if !holdAwaitsWeights.Applies(m.lacksWeights()) && !slices.ContainsFunc(m.containers, deservesIt) {
 		w.violate("false hold: the new version has no error that holdRolloutOn %s counts", t.holdRolloutOn)
 	}
 	w.holds++
 	t.isHeld, t.flawedUnits, t.leaving = true, w.flawedUnits(), sets.New[string]()
-	w.noteLastResorts()
+	w.noteHeldPods()
 	if m.ms != nil {
 		for _, removal := range m.ms.Status.Removals {
 			t.leaving.Insert(removal.Group)
@@ -181,8 +181,8 @@ func (w *world) checkHoldLasts() {
 		w.violate("hold lost: no edit has ended it, and the conditions are %v", w.conditions())
 	case meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionAsleep):
 		w.violate("asleep in a hold: the model has %d Pods", len(w.pods()))
-	case w.flawedUnits() > w.trial.flawedUnits:
-		w.violate("held version grows: it had %d replicas, and has %d", w.trial.flawedUnits, w.flawedUnits())
+	case w.flawedUnits() > w.analysis.flawedUnits:
+		w.violate("held version grows: it had %d replicas, and has %d", w.analysis.flawedUnits, w.flawedUnits())
 	}
 }
 
@@ -190,7 +190,7 @@ func (w *world) checkHoldLasts() {
 // because that edit may end the hold.
 func (w *world) isHeld() bool {
 	ms := w.modelServing()
-	return ms != nil && w.trial.isHeld && ms.Generation == ms.Status.ObservedGeneration
+	return ms != nil && w.analysis.isHeld && ms.Generation == ms.Status.ObservedGeneration
 }
 
 // checkActionInHold checks that a manager action does not replace a working Pod while the rollout is held. stored is
@@ -198,7 +198,7 @@ func (w *world) isHeld() bool {
 func (w *world) checkActionInHold(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
 	if isPod && w.isHeld() && a.Verb == action.Delete && a.Reason == "Rollout" && isSound(pod) && isReady(pod) &&
-		!replacedBeforeHold.Applies(w.trial.leaving.Has(replicaOf(pod))) {
+		!replacedBeforeHold.Applies(w.analysis.leaving.Has(replicaOf(pod))) {
 		w.violate("replaced in a hold: %s", describeAction(a))
 	}
 }
@@ -219,15 +219,15 @@ func (w *world) noteChat(c chat, first *corev1.Pod, got outcome) {
 	if isSound(first) || !slices.Contains(w.served, first) {
 		return
 	}
-	if w.isLastResort(first) && slices.ContainsFunc(got.pods, isSound) {
+	if w.isHeldPod(first) && slices.ContainsFunc(got.pods, isSound) {
 		w.violate("request for a held version: Pod %s gets it, although a sound Pod could", first.Name)
 	}
 	if !w.isOfNewVersion(first) || got.restrictedTo != "" {
 		return
 	}
-	w.trial.newRequests++
+	w.analysis.newRequests++
 	old := slices.DeleteFunc(slices.Clone(got.pods), w.isOfNewVersion)
 	if len(old) > 0 && len(only(old, isSound)) == len(old) && !c.isMistake && editable(w.model()).holdsOn(c.statusAt(first)) {
-		w.trial.contradictions++
+		w.analysis.newOnlyFailures++
 	}
 }

@@ -17,15 +17,15 @@ import (
 // checker holds what the invariant checks remember about one model from round to round. It is embedded in world. A new
 // check keeps its state here, updates that state in a method named note..., and reports a violation by calling violate
 // from a method named check....
-type judge struct {
+type checker struct {
 	// requiredNames holds the model names that must stay served: each has been served, and nothing has legitimately
 	// ended it since.
-	owed sets.Set[string]
+	requiredNames sets.Set[string]
 	// routed holds the model names that were in the route of the model or its peer at the last check.
 	routed sets.Set[string]
 	// weightComparisons counts how often the traffic split was checked, which happens when both models serve an alias
 	// at rest.
-	comparedShares int
+	weightComparisons int
 	// dropped holds the model names that an edit has removed from the spec since the model was last at rest.
 	dropped sets.Set[string]
 	// isRolling and isScaled record that a rollout may have run, and that the user has scaled the model, since the
@@ -35,7 +35,7 @@ type judge struct {
 	alarm string
 	// affectedByFailure holds the Pods that have failed and the other Pods of their ServingGroups. A recovery may stop
 	// these Pods immediately.
-	struck sets.Set[types.UID]
+	affectedByFailure sets.Set[types.UID]
 	// served holds the Pods that were receiving requests at the last check.
 	served []*corev1.Pod
 	// extraServers holds the Pods in served for which isExtra was true at the last check. They are remembered because a
@@ -64,34 +64,34 @@ type judge struct {
 	recordedLinks []hubLink
 
 	outages
-	grounds
-	trial rolloutTrial
+	deletionCauses
+	analysis rolloutAnalysis
 	// heldPods maps each Pod of a version whose rollout was held to that version.
-	lastResorts                     map[types.UID]string
-	holds, suspects, failedRequests int
-	starts
-	timetable
+	heldPods                          map[types.UID]string
+	holds, blamedPods, failedRequests int
+	startups
+	windowHistory
 	// aliasRounds counts the rounds in which old Pods have received requests for a model name that a new Pod already
 	// serves.
 	aliasRounds int
 	// lateRounds counts the rounds for which a replacement replica has been overdue.
 	lateRounds int
 	// hadNodeDisruption is true once a node disruption has affected any of the model's Pods.
-	hasDepartures bool
+	hadNodeDisruption bool
 	// expectedAt is the store's version at the script's last "has" step.
 	expectedAt int
 }
 
-func newJudge() judge {
-	return judge{
-		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
-		replaced: sets.New[types.UID](), wereLeaving: sets.New[types.UID](), struck: sets.New[types.UID](),
-		lastResorts: map[types.UID]string{}, deletedFor: map[types.UID]string{},
-		grounds: grounds{failedGroups: sets.New[string]()},
+func newChecker() checker {
+	return checker{
+		requiredNames: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
+		replaced: sets.New[types.UID](), wereLeaving: sets.New[types.UID](), affectedByFailure: sets.New[types.UID](),
+		heldPods: map[types.UID]string{}, deletedFor: map[types.UID]string{},
+		deletionCauses: deletionCauses{failedGroups: sets.New[string]()},
 		outages: outages{
 			lastServers: map[string][]*corev1.Pod{}, excusedNames: map[string]*invariantexceptions.Exception{}, excusedPods: map[types.UID]excusedPod{},
 		},
-		starts: starts{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
+		startups: startups{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
 	}
 }
 
@@ -110,7 +110,7 @@ func (w *world) noteEdit(before, after manifest) {
 		}
 		w.dropped.Insert(name)
 		if i > 0 {
-			w.owed.Delete(name)
+			w.requiredNames.Delete(name)
 		}
 	}
 	w.editedAt = w.now
@@ -120,7 +120,7 @@ func (w *world) noteEdit(before, after manifest) {
 
 func (w *world) noteRollout() {
 	if w.modelServing() != nil {
-		for _, p := range only(w.pods(), w.isOnItsWayOut) {
+		for _, p := range only(w.pods(), w.isBeingRemoved) {
 			w.wereLeaving.Insert(p.UID)
 		}
 	}
@@ -132,7 +132,7 @@ func (w *world) noteRollout() {
 func (w *world) noteFailure(failed []*corev1.Pod) {
 	for _, p := range w.pods() {
 		if replicasOf(failed).Has(replicaOf(p)) {
-			w.struck.Insert(p.UID)
+			w.affectedByFailure.Insert(p.UID)
 			w.failedGroups.Insert(replicaOf(p))
 		}
 	}
@@ -146,15 +146,15 @@ func (w *world) checkAtRest() {
 		w.violate("false alarm: the model has become Ready by itself after it said %s", w.alarm)
 	}
 	if !unhealthyAtRest.Applies(!w.isHealthy()) {
-		for _, name := range sets.List(w.owed) {
-			if got := w.ask(name); nameGivenUp.Applies(got.failure != "" && !got.wakes && w.hasGivenUp(name, isReady)) {
-				w.owed.Delete(name)
+		for _, name := range sets.List(w.requiredNames) {
+			if got := w.ask(name); nameGivenUp.Applies(got.failure != "" && !got.activates && w.hasGivenUp(name, isReady)) {
+				w.requiredNames.Delete(name)
 			}
 		}
 		w.isScaled, w.restedAt = false, w.version
 		clear(w.excusedNames)
 		clear(w.excusedPods)
-		clear(w.struck)
+		clear(w.affectedByFailure)
 		w.checkNoDrainIsLeft()
 	}
 	w.isRolling = rolloutAwaitsNode.Applies(w.isRolling && w.hasOutdatedPods() && slices.ContainsFunc(w.pods(), w.isOnSilentNode))

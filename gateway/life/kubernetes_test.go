@@ -137,7 +137,7 @@ func (w *world) giveAddress(p *gangwaytesting.PodWrapper) {
 	p.Status.PodIPs = []corev1.PodIP{{IP: fmt.Sprintf("10.0.%d.%d", w.version/256, w.version%256)}}
 }
 
-func (w *world) usedRoom() (n int) {
+func (w *world) countScheduledPods() (n int) {
 	for _, p := range w.pods() {
 		if p.Spec.NodeName != "" && !hasEnded(p) {
 			n++
@@ -154,7 +154,7 @@ func (w *world) schedule() {
 		name := replicaOf(waiting[0])
 		gang := slices.DeleteFunc(slices.Clone(waiting), func(p *corev1.Pod) bool { return replicaOf(p) != name })
 		waiting = slices.DeleteFunc(waiting, func(p *corev1.Pod) bool { return replicaOf(p) == name })
-		fits := len(w.openNodes()) > 0 && (!w.isFull || w.usedRoom()+len(gang) <= w.room)
+		fits := len(w.openNodes()) > 0 && (!w.isFull || w.countScheduledPods()+len(gang) <= w.podLimit)
 		for _, p := range gang {
 			switch {
 			case fits:

@@ -20,7 +20,7 @@ import (
 const startsBeforeAMove, maxMoves = 3, 3
 
 // startups is what the checks for moves off failing nodes have observed about the engines' startups.
-type starts struct {
+type startups struct {
 	haveServed sets.Set[types.UID]
 	// servedRevisions holds the revisions that have had a replica whose Pods were all Ready for minReadySeconds.
 	servedRevisions sets.Set[string]
@@ -95,7 +95,7 @@ func (w *world) forgetReplacedRevisions() {
 
 // forgetStartups forgets the failed startups of a Pod that a scale-down removes. If the Pod is the only canary and is
 // down, no evidence remains that its revision has served, so that is forgotten too.
-func (w *world) forgetStarts(pod *corev1.Pod) {
+func (w *world) forgetStartups(pod *corev1.Pod) {
 	delete(w.failing, roleReplicaOf(pod))
 	hasItsRevision := func(p *corev1.Pod) bool {
 		return revisionOf(p) == revisionOf(pod) && roleReplicaOf(p) != roleReplicaOf(pod)
@@ -159,7 +159,7 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 	}
 	r := w.failingReplicaOf(pod)
 	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
-		!w.isLastResort(pod) && w.hasCapacityToMove(pod) &&
+		!w.isHeldPod(pod) && w.hasCapacityToMove(pod) &&
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 

@@ -36,29 +36,29 @@ func (w *world) routedNames() sets.Set[string] {
 func (w *world) checkNames() {
 	m := editable(w.model())
 	w.noteStoppingPods()
-	for _, name := range sets.List(w.listed().Union(w.owed)) {
+	for _, name := range sets.List(w.listed().Union(w.requiredNames)) {
 		got, excuse := w.ask(name), w.mayFailNow(name)
 		isServed, isAlias := got.failure == "", slices.Contains(list(m.aliases), name)
-		isLost := !isServed && w.owed.Has(name)
+		isLost := !isServed && w.requiredNames.Has(name)
 		if isServed {
 			w.lastServers[name] = got.pods
 		}
 		switch {
-		case nameOfHeldPods.Applies((isServed || isLost) && w.areLastResorts(w.lastServers[name])):
-			w.owed.Delete(name) // Pods that fail requests are deleted first, even if only they serve a name.
-		case isLost && got.wakes && w.isIdle:
-			w.excusedNames[name] = nameWakes
+		case nameOfHeldPods.Applies((isServed || isLost) && w.areHeldPods(w.lastServers[name])):
+			w.requiredNames.Delete(name) // Pods that fail requests are deleted first, even if only they serve a name.
+		case isLost && got.activates && w.isIdle:
+			w.excusedNames[name] = nameAwaitsColdStart
 		case aliasOfUnstarted.Applies(isLost && w.standsForUnstartedName(name) && w.Since(w.editedAt) <= 2*roundTime):
 		case nameTakenByPeer.Applies(isLost && w.hasLostToPeer(name)):
-			w.owed.Delete(name) // From here on, checkSharedNames tracks the name.
+			w.requiredNames.Delete(name) // From here on, checkSharedNames tracks the name.
 		case adapterTakenByPeer.Applies(isLost && isAlias && w.hasLostAdapterToPeer()):
-			w.owed.Delete(name)
+			w.requiredNames.Delete(name)
 		case isLost && w.hasServerFor(name, got):
 			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
 		case oldNameEnds.Applies(isLost && w.endsOldName(m, name)):
-			w.owed.Delete(name)
+			w.requiredNames.Delete(name)
 		case isServed:
-			w.owed.Insert(name)
+			w.requiredNames.Insert(name)
 			delete(w.excusedNames, name)
 		case !isLost:
 		case excuse == nil || slices.Contains(m.names(), name) && !w.routedNames().Has(name):
@@ -72,7 +72,7 @@ func (w *world) checkNames() {
 // endsOldName reports whether a rollout may end a name that the user has dropped. An edit does not reach any Pod before
 // its weights are downloaded, so the earlier rollout continues until then.
 func (w *world) endsOldName(m manifest, name string) bool {
-	return !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)) || w.dropped.Has(name) && m.lacksWeights()
+	return !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundCapacity(m)) || w.dropped.Has(name) && m.lacksWeights()
 }
 
 // checkPromotedAliases checks an alias that has become a ModelServing's own name. Requests for it may reach the old
@@ -82,7 +82,7 @@ func (w *world) checkPromotedAliases() {
 	m := editable(w.model())
 	isLate := func(name string) bool {
 		servesIt := func(p *corev1.Pod) bool {
-			return revisionOf(p) == w.newVersion() && slices.Contains(engineOf(&p.Spec).names, name) && !w.struck.Has(p.UID)
+			return revisionOf(p) == w.newVersion() && slices.Contains(engineOf(&p.Spec).names, name) && !w.affectedByFailure.Has(p.UID)
 		}
 		return w.match(name).rules.Alias != "" && slices.ContainsFunc(w.ask(name).pods, servesIt)
 	}
@@ -107,7 +107,7 @@ func (w *world) standsForUnstartedName(alias string) bool {
 
 // hasFoundCapacity reports whether a VLLMService whose Deployment had stalled in a full cluster serves its new name,
 // because the Deployment has shrunk.
-func (w *world) hasFoundRoom(m manifest) bool {
+func (w *world) hasFoundCapacity(m manifest) bool {
 	return m.v != nil && w.isFull && w.ask(m.names()[0]).failure == ""
 }
 
@@ -117,7 +117,7 @@ func (w *world) hasServerFor(name string, got outcome) bool {
 	return slices.ContainsFunc(got.pods, func(p *corev1.Pod) bool { return slices.Contains(w.servers(), p) }) || slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool {
 		isSelected := p.Labels[names.LabelServing] == names.EntryValue || p.Labels[names.LabelVLLMService] != ""
 		e := engineOf(&p.Spec)
-		return isSelected && isReady(p) && p.DeletionTimestamp == nil && !w.struck.Has(p.UID) && e.checksNames && slices.Contains(e.names, name)
+		return isSelected && isReady(p) && p.DeletionTimestamp == nil && !w.affectedByFailure.Has(p.UID) && e.checksNames && slices.Contains(e.names, name)
 	})
 }
 
@@ -148,7 +148,7 @@ func (w *world) checkReady() {
 		promised.Delete(adapter)
 	}
 	for _, name := range sets.List(promised) {
-		if got := w.ask(name); !serverShutsDown.Applies(w.hasEndingServerFor(name)) && got.failure != "" && !got.wakes {
+		if got := w.ask(name); !serverShutsDown.Applies(w.hasEndingServerFor(name)) && got.failure != "" && !got.activates {
 			w.violate("Ready in vain: %q gets %s", name, got.failure)
 		}
 	}

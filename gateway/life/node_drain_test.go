@@ -32,7 +32,7 @@ func (t *team) setCordon(isCordoned bool) {
 	node := clone(named[*corev1.Node](t.store, drainedNode))
 	node.Spec.Unschedulable = isCordoned
 	t.put(node)
-	t.noteUpset()
+	t.noteDisruption()
 }
 
 func (t *team) runNodeDrains() {
@@ -43,7 +43,7 @@ func (t *team) runNodeDrains() {
 		before := m.pods()
 		m.evictFrom(drainedNode)
 		if !slices.Equal(before, m.pods()) {
-			t.noteUpset()
+			t.noteDisruption()
 		}
 	}
 }
@@ -60,18 +60,18 @@ func isEvicted(p *corev1.Pod) bool {
 func (w *world) evictFrom(node string) {
 	var refused []string
 	for _, p := range only(w.podsOn(node), isPlaced) {
-		if w.refusesEviction(p) {
+		if w.rejectsEviction(p) {
 			refused = append(refused, p.Name)
 		} else {
 			w.disrupt(p, evictionReason)
 		}
 	}
 	if len(refused) > 0 && nodestate.IsCordoned(named[*corev1.Node](w.store, node)) {
-		w.recordRefusals(node, refused)
+		w.recordRejections(node, refused)
 	}
 }
 
-func (w *world) refusesEviction(pod *corev1.Pod) bool {
+func (w *world) rejectsEviction(pod *corev1.Pod) bool {
 	ms := w.modelServing()
 	if ms == nil || ms.Spec.RolloutStrategy == nil || ms.Spec.RolloutStrategy.EvictionStrategy == nil {
 		return false
@@ -85,7 +85,7 @@ func (w *world) refusesEviction(pod *corev1.Pod) bool {
 
 // recordRejections records the rejected evictions in status.drains, as the eviction webhook does. It renews the record
 // once a minute, before the record expires.
-func (w *world) recordRefusals(node string, pods []string) {
+func (w *world) recordRejections(node string, pods []string) {
 	ms := w.modelServing()
 	if len(ms.Status.Drains) > 0 && w.Since(ms.Status.Drains[0].Time.Time) < time.Minute {
 		return

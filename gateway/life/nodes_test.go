@@ -90,13 +90,13 @@ func (c *cluster) hasLasted(since time.Time, d time.Duration) bool {
 func nodeName(i int) string { return fmt.Sprint("node-", i) }
 
 func newNode(name string) *corev1.Node {
-	room := amount(gpu, 10000)
+	allocatable := amount(gpu, 10000)
 	for _, plenty := range []corev1.ResourceName{corev1.ResourcePods, corev1.ResourceCPU, corev1.ResourceMemory, corev1.ResourceEphemeralStorage} {
-		room[plenty] = resource.MustParse("100T")
+		allocatable[plenty] = resource.MustParse("100T")
 	}
 	return &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{corev1.LabelHostname: name}},
-		Status:     corev1.NodeStatus{Allocatable: room, Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
+		Status:     corev1.NodeStatus{Allocatable: allocatable, Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
 	}
 }
 

@@ -91,8 +91,8 @@ func (w *world) excuseForStopping(p *corev1.Pod, reason string) *invariantexcept
 	switch {
 	case isScaledDown && w.isScaled:
 		return nameScaledAway
-	case isScaledDown && (w.maySleep() || m.v != nil && w.deployment.replicas == 0):
-		return nameWakes
+	case isScaledDown && (w.mayScaleToZero() || m.v != nil && w.deployment.replicas == 0):
+		return nameAwaitsColdStart
 	case isReplaced && m.allowsDowntime():
 		return nameInDowntime
 	case isReplaced && m.holdsAllReplicas() && w.surplus.Has(p.UID):
@@ -128,7 +128,7 @@ func (w *world) excuseForServer(p *corev1.Pod) *invariantexceptions.Exception {
 	if own, isExcused := w.excusedPods[p.UID]; isExcused {
 		return own.excuse
 	}
-	if w.struck.Has(p.UID) {
+	if w.affectedByFailure.Has(p.UID) {
 		return nameOfFailedPods
 	}
 	var partner excusedPod
@@ -145,7 +145,7 @@ func (w *world) excuseForServer(p *corev1.Pod) *invariantexceptions.Exception {
 // how much of the check the exceptions disable.
 func (w *world) mayFailNow(name string) *invariantexceptions.Exception {
 	excuse := w.excuseForName(name)
-	for _, e := range []*invariantexceptions.Exception{nameOfFailedPods, nameScaledAway, nameOfEndingSurge, nameWakes, nameInDowntime} {
+	for _, e := range []*invariantexceptions.Exception{nameOfFailedPods, nameScaledAway, nameOfEndingSurge, nameAwaitsColdStart, nameInDowntime} {
 		e.Applies(e == excuse)
 	}
 	return excuse

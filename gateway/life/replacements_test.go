@@ -64,7 +64,7 @@ func (p pool) unitsWith(holds func(*corev1.Pod) bool) sets.Set[string] {
 
 func (p pool) units() sets.Set[string] { return p.unitsWith(func(*corev1.Pod) bool { return true }) }
 
-func (w *world) isGoingAway(p *corev1.Pod) bool {
+func (w *world) isDisrupted(p *corev1.Pod) bool {
 	m := w.machineOf(p)
 	return isEvicted(p) || m.isTainted || m.shutsDown() && !m.isUnreachable() || w.hasLasted(m.unreachableAt, time.Minute) && !w.hasLostNetwork()
 }
@@ -73,20 +73,20 @@ func (w *world) isGoingAway(p *corev1.Pod) bool {
 // knowing yet.
 func (w *world) hasHadNotice(p *corev1.Pod) bool {
 	m := w.machineOf(p)
-	return w.isGoingAway(p) || m.shutsDown() || !m.noticedAt.IsZero()
+	return w.isDisrupted(p) || m.shutsDown() || !m.noticedAt.IsZero()
 }
 
 // checkReplacements checks that replacement replicas are created promptly and within maxSurge. It runs after each
 // manager pass, and allows for the manager recording a replacement in one pass and creating it in the next.
-func (w *world) checkStandIns() {
+func (w *world) checkReplacements() {
 	for _, p := range w.pods() {
-		w.hasDepartures = w.hasDepartures || w.isGoingAway(p)
+		w.hadNodeDisruption = w.hadNodeDisruption || w.isDisrupted(p)
 		if p.CreationTimestamp.Time.Equal(w.now) {
 			w.checkSurge(p)
 		}
 		w.noteDemand(p)
 	}
-	lacking := w.lackingStandIns()
+	lacking := w.lackingReplacements()
 	if lacking == nil {
 		w.lateRounds = 0
 		return
@@ -112,14 +112,14 @@ func (w *world) noteDemand(pod *corev1.Pod) {
 		w.route() != nil && swapstate.Of(w.route()).ReleasesStandby()
 }
 
-func (w *world) lackingStandIns() sets.Set[string] {
+func (w *world) lackingReplacements() sets.Set[string] {
 	ms := w.modelServing()
-	if ms == nil || !slices.ContainsFunc(w.pods(), w.isGoingAway) ||
-		standInCannotStart.Applies(w.isIdle || editable(ms).neverStarts()) {
+	if ms == nil || !slices.ContainsFunc(w.pods(), w.isDisrupted) ||
+		replacementCannotStart.Applies(w.isIdle || editable(ms).neverStarts()) {
 		return nil
 	}
 	for _, p := range w.pools() {
-		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isGoingAway(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
+		leaving := p.unitsWith(func(pod *corev1.Pod) bool { return w.isDisrupted(pod) && w.haveServed.Has(pod.UID) && !hasEnded(pod) })
 		// A replica of an unproven revision counts toward the pool even while it yields its GPUs to a recovery, and
 		// therefore has no Pods.
 		places := p.units().Len()
@@ -130,7 +130,7 @@ func (w *world) lackingStandIns() sets.Set[string] {
 		isRemoving := slices.ContainsFunc(ms.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 			return !editable(ms).rollsRoles() || len(p.pods) > 0 && r.Group == replicaOf(p.pods[0])
 		})
-		if leaving.Len() > 0 && !standInAwaitsRemoval.Applies(isRemoving) && places < p.wanted+min(p.surge, leaving.Len()) {
+		if leaving.Len() > 0 && !replacementAwaitsRemoval.Applies(isRemoving) && places < p.wanted+min(p.surge, leaving.Len()) {
 			return leaving
 		}
 	}
@@ -141,19 +141,19 @@ func (w *world) lackingStandIns() sets.Set[string] {
 // the termination notice is withdrawn, and a held version yields its GPUs to a replacement or to a replica that cannot
 // start.
 func (w *world) isExtra(p *corev1.Pod) bool {
-	return w.modelServing() != nil && (w.belongsToHeldVersion(p) && (w.hasDepartures || !w.isHealthy()) || w.isStandIn(p))
+	return w.modelServing() != nil && (w.belongsToHeldVersion(p) && (w.hadNodeDisruption || !w.isHealthy()) || w.isReplacement(p))
 }
 
 // belongsToHeldVersion reports whether p is part of a held version. Unlike isHeldPod, it also covers a Pod that a
 // recovery has recreated in a ServingGroup of that version.
 func (w *world) belongsToHeldVersion(p *corev1.Pod) bool {
-	return w.isLastResort(p) || !editable(w.model()).rollsRoles() && slices.ContainsFunc(w.pods(), func(other *corev1.Pod) bool {
-		return replicaOf(other) == replicaOf(p) && w.isLastResort(other)
+	return w.isHeldPod(p) || !editable(w.model()).rollsRoles() && slices.ContainsFunc(w.pods(), func(other *corev1.Pod) bool {
+		return replicaOf(other) == replicaOf(p) && w.isHeldPod(other)
 	})
 }
 
 // isReplacement reports whether p belongs to a replacement replica that has not taken over from the original yet.
-func (w *world) isStandIn(p *corev1.Pod) bool {
+func (w *world) isReplacement(p *corev1.Pod) bool {
 	return slices.ContainsFunc(w.modelServing().Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 		return s.Node != "" && belongsTo(p, s.Group, s.RoleID)
 	})
@@ -163,7 +163,7 @@ func belongsTo(p *corev1.Pod, group, roleID string) bool {
 	return group == replicaOf(p) && (roleID == "" || roleID == p.Labels[names.LabelRoleID])
 }
 
-func (w *world) isOnItsWayOut(p *corev1.Pod) bool {
+func (w *world) isBeingRemoved(p *corev1.Pod) bool {
 	return isTerminating(p) || hasEnded(p) || slices.ContainsFunc(w.modelServing().Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		return belongsTo(p, r.Group, r.RoleID)
 	})
@@ -176,17 +176,17 @@ func (w *world) checkSurge(pod *corev1.Pod) {
 		return
 	}
 	for _, p := range w.pools() {
-		units := p.units().Difference(p.unitsWith(w.isOnItsWayOut))
+		units := p.units().Difference(p.unitsWith(w.isBeingRemoved))
 		// A replica that recovers alongside a replacement does not add to the surge. The replacement was checked when
 		// it was created.
-		isBesideStandIn := !w.isStandIn(pod) && units.Difference(p.unitsWith(w.isStandIn)).Len() <= p.wanted
+		isBesideReplacement := !w.isReplacement(pod) && units.Difference(p.unitsWith(w.isReplacement)).Len() <= p.wanted
 		hasCause := w.isRolling || w.hasOutdatedPods() || slices.ContainsFunc(p.pods, w.hasHadNotice) || len(w.modelServing().Status.Drains) > 0 ||
 			slices.ContainsFunc(p.pods, w.mayBeReplacedForFailedStarts)
 		switch {
 		case !units.Has(p.unitOf(pod)):
 		case units.Len() > p.wanted+p.surge:
 			w.violate("beyond the surge: there are %v, for %d replicas and a maxSurge of %d", sets.List(units), p.wanted, p.surge)
-		case units.Len() > p.wanted && !hasCause && !isBesideStandIn:
+		case units.Len() > p.wanted && !hasCause && !isBesideReplacement:
 			w.violate("needless stand-in: Pod %s is created, although no node is going away", pod.Name)
 		}
 	}
@@ -208,7 +208,7 @@ func (w *world) checkDeletionOnNode(a action.Action, stored client.Object) {
 	isAsked := a.Reason == "Rollout" || a.Reason == "ScaleDown" || w.isUpdatedInPlace(pod)
 	w.noteDemand(pod)
 	isReleased := a.Reason == "StandIn" && m.isContested
-	if a.Verb == action.Delete && (m.isTainted || m.isCordoned) && isReady(pod) && isSound(pod) && !w.struck.Has(pod.UID) && !isAsked && !isReleased && !w.isExtra(pod) {
+	if a.Verb == action.Delete && (m.isTainted || m.isCordoned) && isReady(pod) && isSound(pod) && !w.affectedByFailure.Has(pod.UID) && !isAsked && !isReleased && !w.isExtra(pod) {
 		w.violate("deleted for a taint: %s, although it works", describeAction(a))
 	}
 }
@@ -240,7 +240,7 @@ func (w *world) checkWhyNamesNode() {
 	if !isToBlame || slices.ContainsFunc(down, isElsewhere) {
 		return
 	}
-	if answer := w.why(); !strings.Contains(answer, node) || strings.Contains(answer, "take a long time to load") {
-		w.violate("node not blamed: %s has failed, and why says: %s", node, answer)
+	if explanation := w.why(); !strings.Contains(explanation, node) || strings.Contains(explanation, "take a long time to load") {
+		w.violate("node not blamed: %s has failed, and why says: %s", node, explanation)
 	}
 }

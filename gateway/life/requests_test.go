@@ -93,7 +93,7 @@ func (w *world) match(model string) (to destination) {
 
 // scaleToZeroSettings returns the model's scale-to-zero settings that the last translation sent to the proxy Pods, or
 // the zero value if there are none.
-func (w *world) sleepSettings() demand.Settings {
+func (w *world) scaleToZeroSettings() demand.Settings {
 	for i := range w.dataPlane.snapshot.Backends {
 		if s := w.dataPlane.snapshot.Backends[i].ScaleToZero; strings.HasSuffix(s.Model, "/"+w.name) {
 			return s
@@ -141,7 +141,7 @@ type outcome struct {
 	// the name.
 	failure string
 	// activates is true if the model has no server at all and a request triggers a cold start.
-	wakes bool
+	activates bool
 	// pods holds the Pods that can get a request and serve it.
 	pods []*corev1.Pod
 	// restrictedTo is the model name that limits the requests to a subset of the servers, or "" if there is no such
@@ -182,7 +182,7 @@ func (w *world) ask(model string) outcome {
 		candidates = slices.DeleteFunc(candidates, func(s balancing.Server) bool { return s.Draining })
 	}
 	if !slices.ContainsFunc(candidates, isMain) {
-		got.failure, got.wakes = "503, no server has the name", backend.ScaleToZero.Model != "" && !slices.ContainsFunc(servers, isMain)
+		got.failure, got.activates = "503, no server has the name", backend.ScaleToZero.Model != "" && !slices.ContainsFunc(servers, isMain)
 		return got
 	}
 	for _, s := range candidates {

@@ -17,7 +17,7 @@ import (
 // roundTrip checks invariant 4: a round trip restores names, revisions and replicas. kind is "sleep" (scale to zero
 // when idle), "zero" (set zero replicas), "pause", or else an edit that never starts and is undone.
 func (w *world) roundTrip(kind string) {
-	w.wake()
+	w.activate()
 	w.play("rest")
 	m := editable(w.model())
 	// Some recorded models are waiting for the eviction of Pods whose replacements are already running.
@@ -25,7 +25,7 @@ func (w *world) roundTrip(kind string) {
 	if tripCannotBegin.Applies(!w.isHealthy() || **m.replicas == 0 || isDrained) {
 		return
 	}
-	answered, before, keepsFlags := w.owed.Clone(), w.census(), true
+	servedNames, before, keepsFlags := w.requiredNames.Clone(), w.inventory(), true
 	hadHeldPods := slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return !isSound(p) })
 	switch kind {
 	case "sleep":
@@ -34,7 +34,7 @@ func (w *world) roundTrip(kind string) {
 		w.play("rest")
 		w.tell("# The requests come back.")
 		w.load = load
-		w.wake()
+		w.activate()
 	case "zero":
 		w.play("scale 0")
 		isWarned := slices.ContainsFunc(w.warnings, func(warning validating.Warning) bool { return warning.Rule == "zero-replicas-loses-revisions" })
@@ -56,22 +56,22 @@ func (w *world) roundTrip(kind string) {
 		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
 		// A renamed model drops its old name with its last Pod, or immediately if its engine accepts any name. undo
 		// does not restore the name.
-		for name := range answered {
+		for name := range servedNames {
 			hasName := func(p *corev1.Pod) bool { return isReady(p) && engineOf(&p.Spec).knows(name) }
 			if tripEndsOldName.Applies(!w.listed().Has(name) && (!m.isVLLM() || !keepsFlags && !slices.ContainsFunc(w.pods(), hasName))) {
-				answered.Delete(name)
+				servedNames.Delete(name)
 			}
 		}
 	}
 	w.play("rest")
-	for _, name := range sets.List(answered) {
+	for _, name := range sets.List(servedNames) {
 		if got := w.ask(name); got.failure != "" {
 			w.violate("round trip loses a name: %q gets %s", name, got.failure)
 		}
 	}
 	// Pods of a held version are not recreated.
-	mayDiffer := tripChangesPods.Applies(w.autoscaler != nil || hadHeldPods || slices.ContainsFunc(w.pods(), w.isLastResort))
-	if after := w.census(); !mayDiffer && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
+	mayDiffer := tripChangesPods.Applies(w.autoscaler != nil || hadHeldPods || slices.ContainsFunc(w.pods(), w.isHeldPod))
+	if after := w.inventory(); !mayDiffer && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
 		w.violate("round trip changes Pods: they were %v, and are %v", before, after)
 	}
 }
@@ -95,7 +95,7 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 	ofTarget := only(working, func(p *corev1.Pod) bool {
 		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
 	})
-	if tripShrinksACanary.Applies(w.autoscaler != nil && original.ms != nil && hasShare(original)) {
+	if tripShrinksACanary.Applies(w.autoscaler != nil && original.ms != nil && hasPercentPartition(original)) {
 		working = ofTarget // A percentage partition keeps fewer of the other Pods after a scale-down.
 	}
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {
@@ -104,7 +104,7 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 	return len(ofTarget)
 }
 
-func hasShare(m manifest) bool {
+func hasPercentPartition(m manifest) bool {
 	return slices.ContainsFunc(m.ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
 		partition := editable(clone(m.ms)).partitionOf(role.Name)
 		return partition != nil && partition.Type == intstr.String
@@ -113,23 +113,23 @@ func hasShare(m manifest) bool {
 
 // podInventory lists the role of each of a model's Pods and what the Pod runs, for comparison before and after a round
 // trip.
-type census []countedPod
+type podInventory []countedPod
 
 type countedPod struct {
 	role string
 	aspects
 }
 
-func (w *world) census() (all census) {
+func (w *world) inventory() (all podInventory) {
 	for _, p := range w.pods() {
 		all = append(all, countedPod{p.Labels[names.LabelRole], aspectsOf(&p.Spec, p.Annotations)})
 	}
 	return all
 }
 
-func (c census) count(withFlags bool) map[countedPod]int {
+func (i podInventory) count(withFlags bool) map[countedPod]int {
 	count := map[countedPod]int{}
-	for _, m := range c {
+	for _, m := range i {
 		if !withFlags {
 			m.engine = ""
 		}

@@ -39,7 +39,7 @@ const (
 
 // windowHistory is what the checks know about the model's schedule windows. It uses absolute times, so that it shares
 // no calendar code with the autoscaler.
-type timetable struct {
+type windowHistory struct {
 	// windows holds the schedule windows in the order of spec.schedules.
 	windows []window
 	// lastWindow is the window that was last seen to be active, at the time windowAt.
@@ -48,7 +48,7 @@ type timetable struct {
 	// closedAt is the time of the first round after lastWindow ended. That round can be an hour after windowAt.
 	closedAt time.Time
 	// violatingRounds counts the consecutive rounds in which the model has not followed its schedule.
-	faultyRounds int
+	violatingRounds int
 }
 
 type window struct {
@@ -127,13 +127,13 @@ func (w *world) storeWindow() {
 
 // decideScaleToZero decides whether a model outside a team is idle and scales to zero, and checks that it does not do
 // so too soon after a schedule window.
-func (w *world) decideSleep() {
+func (w *world) decideScaleToZero() {
 	w.storeWindow()
-	plane := scaletozero.ProxyReport{State: demand.Active, Replica: "leader"}
+	report := scaletozero.ProxyReport{State: demand.Active, Replica: "leader"}
 	if w.hasNoRequests {
-		plane.State = demand.Idle
+		report.State = demand.Idle
 	}
-	isIdle := scaletozero.DecideIdle([]scaletozero.ProxyReport{plane}, slices.Concat(w.decided, w.sleepConditions()), idleTime, w.now).Status == metav1.ConditionTrue
+	isIdle := scaletozero.DecideIdle([]scaletozero.ProxyReport{report}, slices.Concat(w.decided, w.scaleToZeroConditions()), idleTime, w.now).Status == metav1.ConditionTrue
 	if w.isIdle {
 		w.idleAt = w.now
 	}
@@ -173,17 +173,17 @@ func (w *world) checkWindows() {
 	} else if w.closedAt.Before(w.windowAt) {
 		w.closedAt = w.now
 	}
-	fault := w.windowFault(due)
-	w.faultyRounds++
-	if fault == "" {
-		w.faultyRounds = 0
+	violation := w.windowViolation(due)
+	w.violatingRounds++
+	if violation == "" {
+		w.violatingRounds = 0
 	}
-	if w.faultyRounds > windowRounds {
-		w.violate("%s", fault)
+	if w.violatingRounds > windowRounds {
+		w.violate("%s", violation)
 	}
 }
 
-func (w *world) windowFault(due window) string {
+func (w *world) windowViolation(due window) string {
 	if w.namedWindow() != due.name {
 		return fmt.Sprintf("wrong window: the status names %q, and not %q", w.namedWindow(), due.name)
 	}
@@ -214,7 +214,7 @@ func (w *world) checkDelayAfterWindow(from, to int32) {
 // hasOutlastedWindow reports whether a model that only a schedule window activated is scaling to zero idleSeconds after
 // that window. It may do so while it is still loading, because no request is waiting for it. docs/autoscaling.md
 // documents this rule.
-func (m *member) hasOutlastedWindow() bool {
-	onlyWindowAsked := !m.windowAt.Before(m.turnAt.Add(-lag)) && m.heldAt.Before(m.turnAt) && m.divertedAt.Before(m.turnAt) && m.usedAt.Before(m.turnAt)
-	return onlyWindowAsked && m.standing().phase == swapstate.None && m.Since(m.windowAt) >= m.sleepSettings().Idle
+func (m *teamMember) hasOutlastedWindow() bool {
+	onlyWindowAsked := !m.windowAt.Before(m.swapInBeganAt.Add(-lag)) && m.bufferedAt.Before(m.swapInBeganAt) && m.divertedAt.Before(m.swapInBeganAt) && m.usedAt.Before(m.swapInBeganAt)
+	return onlyWindowAsked && m.decision().phase == swapstate.None && m.Since(m.windowAt) >= m.scaleToZeroSettings().Idle
 }

@@ -34,7 +34,7 @@ import (
 
 // responseTime is how long a request stays open. It exceeds drainSeconds, so a drain has to wait for the Gateway's
 // report.
-const answerTime = 2 * roundTime
+const responseTime = 2 * roundTime
 
 // servers returns the model's Pods to which the data plane sends new requests, including prefill Pods.
 func (w *world) servers() (pods []*corev1.Pod) {
@@ -81,12 +81,12 @@ func (w *world) checkServers() {
 		wanted, isLeaving := w.wantedAtRemoval[p.UID]
 		// The prefill servers of a replaced ServingGroup leave in a later pass than its decode servers.
 		wasLeaving := isLeaving && (wanted < **m.replicas || w.removalReason(p) == "StandIn")
-		return serverMayLeave.Applies(w.struck.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || wasLeaving)
+		return serverMayLeave.Applies(w.affectedByFailure.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || wasLeaving)
 	})
 	w.served = w.servers()
 	w.extraServers = only(w.served, w.isExtra)
 	w.noteRemovals()
-	if len(before) == 0 || modelMaySleep.Applies(w.maySleep() || !w.isRouted()) {
+	if len(before) == 0 || modelMayScaleToZero.Applies(w.mayScaleToZero() || !w.isRouted()) {
 		return
 	}
 	replicas := replicasOf(w.served)
@@ -109,7 +109,7 @@ func (w *world) checkServers() {
 // mayScaleToZero reports whether the model is idle, or was idle within the last round. The manager can scale a model to
 // zero just before it learns of a request that activates the model, and a Deployment then stops its Pods later in that
 // round.
-func (w *world) maySleep() bool { return w.isIdle || w.Since(w.idleAt) <= roundTime }
+func (w *world) mayScaleToZero() bool { return w.isIdle || w.Since(w.idleAt) <= roundTime }
 
 func (w *world) noteRemovals() {
 	ms := w.modelServing()
@@ -117,7 +117,7 @@ func (w *world) noteRemovals() {
 		return
 	}
 	leaving := map[types.UID]int32{}
-	for _, p := range only(w.served, func(p *corev1.Pod) bool { return w.isOnItsWayOut(p) || w.isUpdatedInPlace(p) }) {
+	for _, p := range only(w.served, func(p *corev1.Pod) bool { return w.isBeingRemoved(p) || w.isUpdatedInPlace(p) }) {
 		leaving[p.UID] = cmp.Or(w.wantedAtRemoval[p.UID], *ms.Spec.Replicas)
 	}
 	w.wantedAtRemoval = leaving
@@ -173,24 +173,24 @@ func (w *world) runClients() {
 		pods := w.ask(name).pods
 		w.checkShutdowns(pods)
 		for _, p := range pods {
-			w.answersAt[p.UID] = w.now.Add(answerTime)
+			w.openUntil[p.UID] = w.now.Add(responseTime)
 		}
 	}
-	for pod, end := range w.answersAt {
+	for pod, end := range w.openUntil {
 		if w.now.After(end) {
-			delete(w.answersAt, pod)
+			delete(w.openUntil, pod)
 			w.translated = 0
 		}
 	}
 }
 
-func (w *world) hasOpenRequest(p *corev1.Pod) bool { return !w.answersAt[p.UID].IsZero() }
+func (w *world) hasOpenRequest(p *corev1.Pod) bool { return !w.openUntil[p.UID].IsZero() }
 
 // checkOpenRequests checks that a manager action does not stop a Pod while a request is open on its role replica,
 // because a request needs all of the replica's Pods. stored is the object before the action.
 func (w *world) checkOpenRequests(a action.Action, stored client.Object) {
 	pod, isPod := stored.(*corev1.Pod)
-	if !isPod || requestMayBeCut.Applies(w.struck.Has(pod.UID) || !w.isRouted() || editable(w.model()).turnsDrainsOff()) {
+	if !isPod || requestMayBeCut.Applies(w.affectedByFailure.Has(pod.UID) || !w.isRouted() || editable(w.model()).turnsDrainsOff()) {
 		return
 	}
 	changesImage := a.Reason != deletioncost.Reason && a.Object.(*corev1.Pod).Spec.Containers[0].Image != pod.Spec.Containers[0].Image

@@ -148,11 +148,11 @@ func steps() []step {
 		{"load", 5, []string{"first=1", "first=18", "second=1", "second=18", "chat=10", "lora-sql=10"}, (*world).setLoad},
 		{"idle", 3, nil, func(w *world, _ string) { w.idle() }},
 		{"lose", 3, []string{"one", "last", "all"}, (*world).lose},
-		{"cluster", 2, []string{"full", "full", "has-room"}, (*world).setRoom},
+		{"cluster", 2, []string{"full", "full", "has-room"}, (*world).setCapacity},
 		{"hour", 1, nil, func(w *world, _ string) {
 			w.tell("# An hour passes.")
 			w.now = w.now.Add(time.Hour)
-			clear(w.answersAt) // No response takes that long.
+			clear(w.openUntil) // No response takes that long.
 			w.translated = 0
 			w.round()
 		}},
@@ -240,25 +240,25 @@ func (w *world) setLoad(text string) {
 	name, requests, _ := strings.Cut(text, "=")
 	w.tell("# Clients keep %s requests for %q open.", requests, name)
 	w.load[name] = int(number(requests))
-	w.wake()
+	w.activate()
 }
 
 func (w *world) endRequests() {
 	clear(w.load)
-	clear(w.answersAt)
+	clear(w.openUntil)
 	w.translated = 0
 }
 
-func (w *world) wake() {
+func (w *world) activate() {
 	w.hasNoRequests = false
-	w.decideSleep()
+	w.decideScaleToZero()
 }
 
 func (w *world) idle() {
 	w.tell("# No request comes for longer than idleSeconds.")
 	w.endRequests()
 	w.hasNoRequests = true
-	w.decideSleep()
+	w.decideScaleToZero()
 }
 
 // lose makes the kubelet evict the model's first Pod ("one"), its last Pod ("last"), or all of its Pods.
@@ -285,8 +285,8 @@ func (w *world) evictPods(pods []*corev1.Pod) {
 	w.reportDeployment()
 }
 
-func (w *world) setRoom(state string) {
+func (w *world) setCapacity(state string) {
 	w.tell("# The cluster is %s.", state)
-	w.isFull, w.room = state == "full", w.usedRoom()
+	w.isFull, w.podLimit = state == "full", w.countScheduledPods()
 	w.noteRollout() // A rollout that was waiting for capacity continues.
 }

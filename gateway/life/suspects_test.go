@@ -50,9 +50,9 @@ func (w *world) rollOntoFaultyGPU() {
 		// version, checkHold reports that.
 		return
 	}
-	w.suspects++
-	if answer := w.why(); !strings.Contains(answer, victim.Name+" on node") || strings.Contains(answer, "gangway undo") {
-		w.violate("wrong blame: Pod %s has a faulty GPU, and why says: %s", victim.Name, answer)
+	w.blamedPods++
+	if explanation := w.why(); !strings.Contains(explanation, victim.Name+" on node") || strings.Contains(explanation, "gangway undo") {
+		w.violate("wrong blame: Pod %s has a faulty GPU, and why says: %s", victim.Name, explanation)
 	}
 	w.evictPods(only(w.pods(), w.hasFaultyGPU))
 	for i := 0; i < verdictRounds && w.saysNewPodFails(); i++ {

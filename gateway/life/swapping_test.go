@@ -32,89 +32,91 @@ import (
 
 const (
 	// swapTime limits how long a model may wait to be swapped in, excluding the time during which Pods are terminating.
-	turnTime = 90 * time.Second
+	swapTime = 90 * time.Second
 	// lag is how long Gangway may keep acting on outdated state.
 	lag = 2 * roundTime
 )
 
 // checkWait checks that a requested model is swapped in within swapTime, gets nodes if other models yielded their GPUs
 // to it, and returns with the same Pods. It runs after each round.
-func (m *member) checkWait(elapsed time.Duration) {
-	if m.team.hasForeignRival() || m.team.hasStuckPod() {
-		m.upsetAt = m.now
+func (m *teamMember) checkWait(elapsed time.Duration) {
+	if m.team.hasForeignCompetitor() || m.team.hasStuckPod() {
+		m.disruptedAt = m.now
 	}
-	isHelped := !m.helpedAt.IsZero()
-	isUpset := isHelped && turnIsUpset.Applies(!m.upsetAt.Before(m.helpedAt.Add(-lag)))
-	if isHelped && !m.standing().hasTurn() {
+	isHelped := !m.othersYieldedAt.IsZero()
+	isUpset := isHelped && swapIsDisrupted.Applies(!m.disruptedAt.Before(m.othersYieldedAt.Add(-lag)))
+	if isHelped && !m.decision().isSwappingIn() {
 		if !isUpset {
-			m.violate("slept in vain: others gave way for %s, which has got no nodes and is %+v", m, m.standing())
+			m.violate("slept in vain: others gave way for %s, which has got no nodes and is %+v", m, m.decision())
 		}
-		m.helpedAt = time.Time{}
-		m.noteFailedTurn()
+		m.othersYieldedAt = time.Time{}
+		m.noteFailedSwap()
 	}
 	switch {
-	case !m.isOwedTurn():
+	case !m.isOwedSwap():
 		m.overdue = 0
 	case !slices.ContainsFunc(m.allPods(), isTerminating):
 		m.overdue += elapsed
 	}
-	if m.overdue > turnTime {
-		m.violate("no turn: %s has room without %v, and says: %s", m, m.whoMustGiveWay(), m.asleep().Message)
+	if m.overdue > swapTime {
+		m.violate("no turn: %s has room without %v, and says: %s", m, m.requiredVictims(), m.asleepCondition().Message)
 	}
-	if m.sleptWith != nil && !m.isIdle && len(m.pods()) == len(m.sleptWith) && !maps.Equal(m.sleptWith.count(true), m.census().count(true)) {
-		m.violate("round trip changes Pods: %s gave way with %v, and has %v", m, m.sleptWith, m.census())
+	if m.podsAtSwapOut != nil && !m.isIdle && len(m.pods()) == len(m.podsAtSwapOut) && !maps.Equal(m.podsAtSwapOut.count(true), m.inventory().count(true)) {
+		m.violate("round trip changes Pods: %s gave way with %v, and has %v", m, m.podsAtSwapOut, m.inventory())
 	}
 }
 
-func (m *member) isOwedTurn() bool {
-	isAsking := m.wasWanted(0) || !m.helpedAt.IsZero()
+func (m *teamMember) isOwedSwap() bool {
+	isAsking := m.wasWanted(0) || !m.othersYieldedAt.IsZero()
 	if !isAsking || !m.canBeSwappedIn() {
 		return false
 	}
-	gone := m.whoMustGiveWay()
-	return m.fitsAvoiding(m.mayExclude, gone) && !turnHasRival.Applies(m.hasRival(gone) || m.team.hasForeignRival())
+	gone := m.requiredVictims()
+	return m.fitsAvoiding(m.mayExclude, gone) && !swapHasCompetitor.Applies(m.hasCompetitor(gone) || m.team.hasForeignCompetitor())
 }
 
 // canBeSwappedIn reports whether a model takes part in swapping and needs a swap to get a replica.
-func (m *member) canBeSwappedIn() bool {
-	isRecovering := !m.placedAt.IsZero() && !m.waitsForRoom()
-	return m.takesTurns() && m.replicas() > 0 && !m.hasPlacedReplica() && !isRecovering
+func (m *teamMember) canBeSwappedIn() bool {
+	isRecovering := !m.placedAt.IsZero() && !m.waitsForCapacity()
+	return m.usesSwapping() && m.replicas() > 0 && !m.hasPlacedReplica() && !isRecovering
 }
 
-func (m *member) whoMustGiveWay() []*member {
-	return m.team.those(func(other *member) bool { return m.mayDisplace(other) && (other.hasFailed() || other.isSpare()) })
+func (m *teamMember) requiredVictims() []*teamMember {
+	return m.team.membersWhere(func(other *teamMember) bool { return m.mayDisplace(other) && (other.hasFailed() || other.isSpare()) })
 }
 
 // mayDisplace reports whether another model must be swapped out for m, provided that the other model is idle or has failed.
-func (m *member) mayDisplace(other *member) bool {
+func (m *teamMember) mayDisplace(other *teamMember) bool {
 	switch {
-	case other == m, !other.takesTurns(), other.outranks(m), m.now.Before(m.excusedUntil):
+	case other == m, !other.usesSwapping(), other.outranks(m), m.now.Before(m.excusedUntil):
 		return false
 	case other.hasFailed():
 		return true
 	case m.isInWindow(): // While a schedule is active, m does not swap back and forth with a model that serves its requests.
-	case other.answersFor(m) && !m.hasHeldRequest(), m.fallsBackSoonTo(other):
+	case other.servesInPlaceOf(m) && !m.hasBufferedRequest(), m.fallsBackSoonTo(other):
 		return false
 	}
 	return other.canYield()
 }
 
-func (m *member) canYield() bool { return m.asleep().Reason != swapstate.ReasonCannotYield }
+func (m *teamMember) canYield() bool {
+	return m.asleepCondition().Reason != swapstate.ReasonCannotYield
+}
 
 // checkDecision checks how the control plane's leader has changed the model's swapping state from before. It runs after
 // each of the leader's passes.
-func (m *member) checkDecision(before standing) {
-	now := m.standing()
+func (m *teamMember) checkDecision(before swapDecision) {
+	now := m.decision()
 	if now.isAsleep && slices.ContainsFunc(only(m.pods(), isPlaced), m.hasOpenRequest) {
 		m.violate("request cut: %s is told to sleep while it answers", m)
 	}
 	if now.isAsleep && !before.isAsleep {
-		m.checkSleep()
+		m.checkScaleToZero()
 	}
-	if before.isAsleep && !before.hasTurn() && now.hasTurn() {
-		m.checkNewTurn()
+	if before.isAsleep && !before.isSwappingIn() && now.isSwappingIn() {
+		m.checkSwapIn()
 	}
-	if before.phase == swapstate.Yielded && now == (standing{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
+	if before.phase == swapstate.Yielded && now == (swapDecision{}) && m.serves() && m.Since(m.changedAt) > time.Minute {
 		m.violate("gave way in vain: the manager has kept %s awake, and had not said so before", m)
 	}
 	if now.withholds {
@@ -123,65 +125,69 @@ func (m *member) checkDecision(before standing) {
 }
 
 // checkScaleToZero checks the decision to scale the model to zero, right after the control plane has made it.
-func (m *member) checkSleep() {
-	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleep().Reason == swapstate.ReasonFailedToStart
-	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForRoom()
+func (m *teamMember) checkScaleToZero() {
+	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleepCondition().Reason == swapstate.ReasonFailedToStart
+	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForCapacity()
 	// A model that is activated just as a Pod of an outdated ServingGroup fails can take that Pod's GPUs, which
 	// docs/turns.md documents as a limit. The spec does not show that group's roles, so only the recovery's status
 	// record protects its GPUs.
-	isLeftBehind := func(p *corev1.Pod) bool { return isPlaced(p) && m.struck.Has(p.UID) && revisionOf(p) != m.newVersion() }
-	hasLostPartner := m.waitsForRoom() && m.placedReplicas() == 0 && slices.ContainsFunc(m.pods(), isLeftBehind)
+	isLeftBehind := func(p *corev1.Pod) bool {
+		return isPlaced(p) && m.affectedByFailure.Has(p.UID) && revisionOf(p) != m.newVersion()
+	}
+	hasLostPartner := m.waitsForCapacity() && m.placedReplicas() == 0 && slices.ContainsFunc(m.pods(), isLeftBehind)
 	switch {
 	case hasFailed:
-		m.noteFailedTurn()
-	case turnOutlastsWindow.Applies(m.hasOutlastedWindow()), turnLosesPartner.Applies(hasLostPartner):
+		m.noteFailedSwap()
+	case swapOutlastsWindow.Applies(m.hasOutlastedWindow()), swapLosesPartner.Applies(hasLostPartner):
 	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare():
 	case hasLostNodes:
 		m.checkLostNodes()
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
-		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.standing())
+		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.decision())
 	}
-	if m.standing().phase != swapstate.Yielded {
+	if m.decision().phase != swapstate.Yielded {
 		return
 	}
-	m.gaveWay++
-	m.checkGivingWay()
+	m.yields++
+	m.checkYield()
 	if !m.failedAt.IsZero() {
 		m.failedStarts++
 		m.barredUntil = m.failedAt.Add(backOff(m.failedStarts))
 	}
 	if m.isHealthy() && m.Since(m.changedAt) > time.Minute {
-		m.sleptWith = m.census()
+		m.podsAtSwapOut = m.inventory()
 	}
 }
 
-var foreignPodTookRoom = invariantexceptions.New("another tool's Pod took a recovering model's GPUs before any other model got a turn")
+var foreignPodTookGPUs = invariantexceptions.New("another tool's Pod took a recovering model's GPUs before any other model got a turn")
 
 // checkLostNodes runs for a model whose new Pods found no capacity after a recovery or a rollout. It checks that no
 // other model was swapped in onto the GPUs in the meantime.
-func (m *member) checkLostNodes() {
-	takers := m.team.those(func(other *member) bool { return other.turnAt.After(m.hadNodesAt) && other.placedReplicas() == 1 })
+func (m *teamMember) checkLostNodes() {
+	takers := m.team.membersWhere(func(other *teamMember) bool {
+		return other.swapInBeganAt.After(m.hadNodesAt) && other.placedReplicas() == 1
+	})
 	lostToForeignPod := !m.team.foreignPlacedAt.Before(m.hadNodesAt) &&
-		!slices.ContainsFunc(takers, func(other *member) bool { return other.turnAt.Before(m.team.foreignPlacedAt) })
-	if len(takers) > 0 && m.fitsWithout(takers) && !foreignPodTookRoom.Applies(lostToForeignPod) {
+		!slices.ContainsFunc(takers, func(other *teamMember) bool { return other.swapInBeganAt.Before(m.team.foreignPlacedAt) })
+	if len(takers) > 0 && m.fitsWithout(takers) && !foreignPodTookGPUs.Applies(lostToForeignPod) {
 		m.violate("room not kept: %v got a turn while the Pods of %s were replaced", takers, m)
 	}
 }
 
-func (m *member) checkGivingWay() {
-	helped := m.team.those(func(other *member) bool { return other.standing().hasTurn() })
+func (m *teamMember) checkYield() {
+	helped := m.team.membersWhere(func(other *teamMember) bool { return other.decision().isSwappingIn() })
 	if len(helped) == 0 {
 		m.violate("slept in vain: %s gives way, and no model has a turn", m)
 	}
-	if turnsOverlap.Applies(len(helped) != 1) {
+	if swapsOverlap.Applies(len(helped) != 1) {
 		return // The check cannot tell to which model this model yielded its GPUs.
 	}
 	next := helped[0]
-	next.helpedAt = m.now
-	leaving := m.team.those(func(other *member) bool {
+	next.othersYieldedAt = m.now
+	leaving := m.team.membersWhere(func(other *teamMember) bool {
 		return other != m && other.isIdle && other.canYield()
 	})
-	excluded := next.turn().Excluded()
+	excluded := next.swapState().Excluded()
 	isNeedless := m.serves() && next.fitsAvoiding(func(node string) bool { return slices.Contains(excluded, node) }, leaving)
 	lacksReplacement := m.hasReplacements() && m.placedReplicas() < m.replicas()
 	if m.serves() && len(excluded) > 0 {
@@ -192,9 +198,9 @@ func (m *member) checkGivingWay() {
 		m.violate("priority: %s gives way for %s", m, next)
 	case m.now.Before(next.barredUntil) && len(excluded) == 0:
 		m.violate("no back-off: %s gives way for %s, whose turn has failed %d times", m, next, next.failedStarts)
-	case m.serves() && !next.isInWindow() && (m.answersFor(next) && m.Since(next.heldAt) > lag || next.fallsBackSoonTo(m)):
+	case m.serves() && !next.isInWindow() && (m.servesInPlaceOf(next) && m.Since(next.bufferedAt) > lag || next.fallsBackSoonTo(m)):
 		m.violate("swap for a wish: %s gives way for %s, whose requests it answers", m, next)
-	case roomIsUncertain.Applies(isNeedless && (next.hasRival(nil) || m.team.hasUncertainRoom() || lacksReplacement)):
+	case capacityIsUncertain.Applies(isNeedless && (next.hasCompetitor(nil) || m.team.hasUncertainCapacity() || lacksReplacement)):
 	case isNeedless:
 		m.violate("needless sleep: %s gives way, although %s has room beside it", m, next)
 	}
@@ -202,11 +208,11 @@ func (m *member) checkGivingWay() {
 
 // hasUncertainCapacity reports whether Gangway may disregard GPUs that are about to be free, because a Pod is stuck
 // terminating, a recovery needs them, or a Pod that does not take part in swapping is waiting for them.
-func (t *team) hasUncertainRoom() bool {
-	isStarting := func(m *member) bool {
-		return !m.isIdle && !m.standing().hasTurn() && !m.hasPlacedReplica() && m.replicas() > 0
+func (t *team) hasUncertainCapacity() bool {
+	isStarting := func(m *teamMember) bool {
+		return !m.isIdle && !m.decision().isSwappingIn() && !m.hasPlacedReplica() && m.replicas() > 0
 	}
-	return t.hasStuckPod() || slices.ContainsFunc(t.members, isStarting) || t.hasForeignRival()
+	return t.hasStuckPod() || slices.ContainsFunc(t.members, isStarting) || t.hasForeignCompetitor()
 }
 
 func (t *team) hasStuckPod() bool {
@@ -215,17 +221,17 @@ func (t *team) hasStuckPod() bool {
 
 // checkSwapIn runs when a model that is scaled to zero has just been chosen for a swap. It checks that the model was
 // requested, and that no equal model has waited longer.
-func (m *member) checkNewTurn() {
-	m.turnAt = m.now
+func (m *teamMember) checkSwapIn() {
+	m.swapInBeganAt = m.now
 	if !m.wasWanted(lag) {
 		m.violate("turn without requests: nobody asks for %s", m)
 	}
 	pods, gpus := m.size()
 	for _, other := range m.team.members {
 		otherPods, otherGPUs := other.size()
-		isEqual := pods == otherPods && gpus == otherGPUs && !m.outranks(other) && other.failedTurns == 0
-		wasFirst := other.hasHeldRequest() && other.heldSince.Add(lag).Before(m.heldSince) && m.divertedAt.IsZero() && m.windowAt.Before(m.heldSince.Add(-lag))
-		if isEqual && wasFirst && other.standing().phase == swapstate.Waiting && other.hadTurnAt.Before(other.heldSince) {
+		isEqual := pods == otherPods && gpus == otherGPUs && !m.outranks(other) && other.failedSwaps == 0
+		wasFirst := other.hasBufferedRequest() && other.bufferedSince.Add(lag).Before(m.bufferedSince) && m.divertedAt.IsZero() && m.windowAt.Before(m.bufferedSince.Add(-lag))
+		if isEqual && wasFirst && other.decision().phase == swapstate.Waiting && other.swapInSeenAt.Before(other.bufferedSince) {
 			m.violate("out of order: %s gets its turn, and %s has waited longer", m, other)
 		}
 	}
@@ -233,12 +239,12 @@ func (m *member) checkNewTurn() {
 
 // checkWithholding runs for a model that is told to withhold its additional replicas. It checks that another model is
 // being swapped in or is recovering.
-func (m *member) checkWithholding() {
-	isFreeingRoom := slices.ContainsFunc(m.team.members, func(other *member) bool { return other.standing().phase == swapstate.Asked })
-	isUnderWay := slices.ContainsFunc(m.team.members, func(other *member) bool {
-		s := other.standing()
+func (m *teamMember) checkWithholding() {
+	isFreeingGPUs := slices.ContainsFunc(m.team.members, func(other *teamMember) bool { return other.decision().phase == swapstate.Asked })
+	isUnderWay := slices.ContainsFunc(m.team.members, func(other *teamMember) bool {
+		s := other.decision()
 		isRecovering := !s.isAsleep && !other.hasPlacedReplica()
-		return other != m && !m.outranks(other) && (s.hasTurn() || isRecovering || s.phase == swapstate.Waiting && isFreeingRoom)
+		return other != m && !m.outranks(other) && (s.isSwappingIn() || isRecovering || s.phase == swapstate.Waiting && isFreeingGPUs)
 	})
 	if !isUnderWay {
 		m.violate("withheld without a turn: no model gets room that %s has to leave to it", m)
@@ -247,26 +253,26 @@ func (m *member) checkWithholding() {
 
 // checkWithheldPods checks that withholding removed only the pending Pods of additional replicas. before holds the
 // model's Pods before the manager pass.
-func (m *member) checkWithheldPods(before []*corev1.Pod) {
-	if m.isIdle || !m.standing().withholds || withheldOrChanged.Applies(m.Since(m.changedAt) < time.Minute || m.hasFailingImage()) {
+func (m *teamMember) checkWithheldPods(before []*corev1.Pod) {
+	if m.isIdle || !m.decision().withholds || withheldOrChanged.Applies(m.Since(m.changedAt) < time.Minute || m.hasFailingImage()) {
 		return
 	}
 	pods, _ := m.size()
 	placed, left := len(only(before, isPlaced)), len(only(m.pods(), isPlaced))
 	hasLostPending := len(only(m.pods(), isPending)) < len(only(before, isPending))
 	switch {
-	case left < min(placed, pods*m.replicas()) && !m.hasOutdatedPods() && m.struck.Len() == 0:
+	case left < min(placed, pods*m.replicas()) && !m.hasOutdatedPods() && m.affectedByFailure.Len() == 0:
 		m.violate("wrongly withheld: %s loses Pods that have nodes", m)
 	case hasLostPending && len(m.pods()) == 0:
 		m.violate("wrongly withheld: %s loses its first replica", m)
-	case hasLostPending && placed == pods*m.replicas() && m.autoscaler == nil && m.Since(m.upsetAt) > lag:
+	case hasLostPending && placed == pods*m.replicas() && m.autoscaler == nil && m.Since(m.disruptedAt) > lag:
 		m.violate("wrongly withheld: %s loses a surge or a stand-in", m)
 	}
 }
 
 // checkNothingIsWithheld checks that no replicas are withheld and no swap is left unfinished once the team is at rest.
-func (m *member) checkNothingIsWithheld() {
-	if s := m.standing(); s.withholds || s.phase == swapstate.Asked || s.phase == swapstate.Next {
+func (m *teamMember) checkNothingIsWithheld() {
+	if s := m.decision(); s.withholds || s.phase == swapstate.Asked || s.phase == swapstate.Next {
 		m.violate("turn left: nothing changes any more, and %s is %+v", m, s)
 	}
 }

@@ -14,7 +14,7 @@ var sharedFeatures = map[string]int{
 
 // teamStepChoices lists the steps from which the generator picks for a team. X and Y are placeholders for two different
 // models.
-var teamUrn = []step{
+var teamStepChoices = []step{
 	{name: "clients", weight: 12, arguments: []string{"X=1", "X=1", "X=0", "X=0", "X=18", "chat=2", "chat=0"}},
 	{name: "ask X", weight: 8},
 	{name: "ask-and-leave X", weight: 2},
@@ -46,9 +46,9 @@ func drawTeam(random *rand.Rand) life {
 	case n < *broken+mixedSizesPercent:
 		return drawMixedSizes(random)
 	}
-	room := pick(random, "nodes=1", "nodes=2", "nodes=2", "nodes=1+1", "nodes=2+1", "nodes=2+2",
+	capacity := pick(random, "nodes=1", "nodes=2", "nodes=2", "nodes=1+1", "nodes=2+1", "nodes=2+2",
 		"nodes=4 quota=1", "nodes=2+2 quota=2", "nodes=2 quota=3", "nodes=4 queue=1", "nodes=2+2 queue=2", "nodes=4 quota=3 queue=2")
-	script, models := life{teamOfModels + " " + room + pick(random, "", " packs")}, []string{"a", "b", "c"}
+	script, models := life{teamOfModels + " " + capacity + pick(random, "", " packs")}, []string{"a", "b", "c"}
 	for _, name := range models {
 		script = append(script, name+" "+drawMember(random), pick(random, "wait 0s", "wait 10s", "rest"))
 	}
@@ -58,7 +58,7 @@ func drawTeam(random *rand.Rand) life {
 func drawTeamSteps(random *rand.Rand, models []string, steps int) (script life) {
 	for range steps {
 		order := random.Perm(len(models))
-		lines := strings.NewReplacer("X", models[order[0]], "Y", models[order[1]]).Replace(drawStep(teamUrn, random) + pick(random, "", "; ask Y"))
+		lines := strings.NewReplacer("X", models[order[0]], "Y", models[order[1]]).Replace(drawStep(teamStepChoices, random) + pick(random, "", "; ask Y"))
 		script = append(script, strings.Split(lines, "; ")...)
 		script = append(script, pick(random, "rest", "rest", "wait 6m", "wait 1m", "wait 0s", fmt.Sprintf("wait %ds", 2+random.IntN(30))))
 	}

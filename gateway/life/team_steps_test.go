@@ -98,17 +98,17 @@ func (t *team) addAlternatingClients(list string) {
 
 // memberSteps holds the steps that a team member has in addition to the steps for a single model. The generator never
 // picks "has" and "says", which scripts use to assert a result.
-var memberSteps = map[string]func(m *member, argument string){
-	"follow-advice": func(m *member, _ string) { m.followAdvice() },
-	"says": func(m *member, text string) {
-		if answer := m.why(); !strings.Contains(answer, text) {
-			m.violate("unexpected: why does not say %q: %s", text, answer)
+var memberSteps = map[string]func(m *teamMember, argument string){
+	"follow-advice": func(m *teamMember, _ string) { m.followAdvice() },
+	"says": func(m *teamMember, text string) {
+		if explanation := m.why(); !strings.Contains(explanation, text) {
+			m.violate("unexpected: why does not say %q: %s", text, explanation)
 		}
 	},
-	"has": func(m *member, result string) {
+	"has": func(m *teamMember, result string) {
 		holds := map[string]bool{
 			"moved": m.allMoves > 0, "never-moved": m.allMoves == 0, "no-pending-pod": !slices.ContainsFunc(m.pods(), isPending),
-			"a-server": m.serves(), "answered": m.answered > 0, "given-way": m.gaveWay > 0, "never-given-way": m.gaveWay == 0, "followed-advice": m.advised > 0,
+			"a-server": m.serves(), "answered": m.servedRequests > 0, "given-way": m.yields > 0, "never-given-way": m.yields == 0, "followed-advice": m.advised > 0,
 		}
 		if !holds[result] {
 			m.violate("unexpected: it is not true that %s has %s", m, result)
@@ -173,14 +173,14 @@ func memberFeatures(p *pace) []feature {
 // add creates a team member with the features named in with. By default, it takes part in model swapping, and has one
 // replica and one GPU for each Pod.
 func (t *team) add(name, kind string, with []string) {
-	m := &member{world: t.newWorld(name), nodeFailures: nodeFailures{lastCrashOn: map[string]time.Time{}}}
-	for i := range m.planes {
-		m.planes[i].Tracker = demand.NewTracker(t.now)
+	m := &teamMember{world: t.newWorld(name), nodeFailures: nodeFailures{lastCrashOn: map[string]time.Time{}}}
+	for i := range m.proxies {
+		m.proxies[i].Tracker = demand.NewTracker(t.now)
 	}
 	base := feature{name: "member", add: func(model manifest) { t.enroll(model, name) }}
 	isAccepted := m.create(newModel(kind, append([]string{base.name}, with...), slices.Concat([]feature{base}, features, memberFeatures(&m.pace))))
 	if !isAccepted {
-		t.hasRefusal = true
+		t.hasRejection = true
 		return
 	}
 	t.tell("# Its Pods load for %s, and stop in %s.", m.pace.load, m.pace.stop)

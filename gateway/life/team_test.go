@@ -30,7 +30,7 @@ const (
 // Only the real swapping logic scales the models to zero and activates them.
 type team struct {
 	*cluster
-	members []*member
+	members []*teamMember
 	traffic
 	// packs is true if the scheduler prefers the fullest node instead of the emptiest.
 	packs bool
@@ -43,14 +43,14 @@ type team struct {
 	// foreignPlacedAt is when a Pod that belongs to no model last got a node.
 	foreignPlacedAt time.Time
 	// hasRejection is true if admission has rejected a new model.
-	hasRefusal bool
+	hasRejection bool
 }
 
 // teamMember is one model in a team. It combines the model's world with its state in the two proxy Pods, and with what
 // the swapping checks remember about it.
-type member struct {
+type teamMember struct {
 	*world
-	planes [2]plane
+	proxies [2]proxyState
 	history
 	fairness
 	nodeFailures
@@ -75,11 +75,11 @@ func (t *team) live(script life) (isAccepted bool) {
 	if t.violation == nil {
 		t.endTroubles()
 	}
-	return !t.hasRefusal
+	return !t.hasRejection
 }
 
 // member returns the team's model with the given name, or nil if there is none.
-func (t *team) member(name string) *member {
+func (t *team) member(name string) *teamMember {
 	for _, m := range t.members {
 		if m.name == name {
 			return m
@@ -89,15 +89,15 @@ func (t *team) member(name string) *member {
 }
 
 // membersWhere returns the team's models for which holds returns true.
-func (t *team) those(holds func(*member) bool) []*member {
-	return slices.DeleteFunc(slices.Clone(t.members), func(m *member) bool { return !holds(m) })
+func (t *team) membersWhere(holds func(*teamMember) bool) []*teamMember {
+	return slices.DeleteFunc(slices.Clone(t.members), func(m *teamMember) bool { return !holds(m) })
 }
 
-func (m *member) String() string { return m.name }
+func (m *teamMember) String() string { return m.name }
 
-func (m *member) turn() swapstate.State { return swapstate.Read(m.decided) }
+func (m *teamMember) swapState() swapstate.State { return swapstate.Read(m.decided) }
 
-func (m *member) takesTurns() bool { return modelbackends.ScaleToZero(m.model()).Yield > 0 }
+func (m *teamMember) usesSwapping() bool { return modelbackends.ScaleToZero(m.model()).Yield > 0 }
 
 // round advances the clock, lets each part of the cluster act once, and runs the checks. The scheduler runs after the
 // kubelets, so a pending Pod takes freed GPUs before Gangway learns of them.
@@ -141,7 +141,7 @@ func (t *team) round() {
 // roundLength returns the time until the next round. Light clients leave idle periods that are not much longer than roundTime, so
 // a round ends early when such a period begins or ends, and when the leader's timer expires.
 func (t *team) roundLength() time.Duration {
-	if t.roundBegan != t.version || slices.ContainsFunc(t.members, (*member).hasStaleProxy) {
+	if t.roundBegan != t.version || slices.ContainsFunc(t.members, (*teamMember).hasStaleProxy) {
 		return reactionTime
 	}
 	length := roundTime
@@ -173,12 +173,12 @@ func (t *team) publish() {
 // knows only what the routes store, so any pass could be the first of a new leader.
 func (t *team) decide() {
 	var pass scaletozero.Pass
-	before := map[*member]standing{}
+	before := map[*teamMember]swapDecision{}
 	for _, m := range t.members {
-		before[m] = m.standing()
-		if s := m.sleepSettings(); s.Yield > 0 {
+		before[m] = m.decision()
+		if s := m.scaleToZeroSettings(); s.Yield > 0 {
 			pass = append(pass, scaletozero.SwappableModel{
-				Settings: s, Pool: namespace, Conditions: m.decided, Reports: m.witnesses(),
+				Settings: s, Pool: namespace, Conditions: m.decided, Reports: m.proxyReports(),
 			})
 		} else if meta.RemoveStatusCondition(&m.decided, swapstate.ConditionType) {
 			m.writeRouteStatus() // Package status does the same for a model that no longer takes part in swapping.
@@ -195,7 +195,7 @@ func (t *team) decide() {
 	}
 }
 
-func (m *member) storeVerdict(v scaletozero.Decision) {
+func (m *teamMember) storeVerdict(v scaletozero.Decision) {
 	conditions := slices.Clone(m.decided)
 	for _, c := range []*metav1.Condition{&v.Idle, v.Swap.Condition()} {
 		if c == nil {
@@ -212,7 +212,7 @@ func (m *member) storeVerdict(v scaletozero.Decision) {
 		m.idleAt = m.now
 	}
 	m.decided, m.isIdle = conditions, meta.IsStatusConditionTrue(conditions, names.ConditionIdle)
-	m.tell("# %s %s: %+v, %s", m.now.Format(time.TimeOnly), m, m.standing(), v.Idle.Message)
+	m.tell("# %s %s: %+v, %s", m.now.Format(time.TimeOnly), m, m.decision(), v.Idle.Message)
 	m.writeRouteStatus()
 }
 
@@ -226,7 +226,7 @@ func (t *team) wait(d time.Duration) {
 // clients or failing images keep the models changing, it only waits for a fixed time.
 func (t *team) rest() (isAtRest bool) {
 	const quietTime = quietRounds * roundTime
-	if teamNeverRests.Applies(t.hasPausingClients() || slices.ContainsFunc(t.members, (*member).hasFailingImage)) {
+	if teamNeverRests.Applies(t.hasPausingClients() || slices.ContainsFunc(t.members, (*teamMember).hasFailingImage)) {
 		t.wait(quietTime)
 		return false
 	}
@@ -258,7 +258,7 @@ func (t *team) endTroubles() {
 	t.play("uncordon", "foreign 0", "nodes 64+64", "quota 128", "queue 128")
 	for _, m := range t.members {
 		m.pace = pace{}
-		m.apply(manifest.mend)
+		m.apply(manifest.fix)
 		if **editable(m.model()).replicas == 0 {
 			m.scale("1")
 		}
@@ -266,7 +266,7 @@ func (t *team) endTroubles() {
 		t.play("clients " + m.name + "=1")
 	}
 	t.wait(time.Minute)
-	if slices.ContainsFunc(t.members, func(m *member) bool { return !m.isHealthy() || m.placedReplicas() != m.replicas() }) {
+	if slices.ContainsFunc(t.members, func(m *teamMember) bool { return !m.isHealthy() || m.placedReplicas() != m.replicas() }) {
 		t.wait(15 * time.Minute) // Wait for the recovery backoffs to expire.
 	}
 	t.rest()

@@ -44,12 +44,12 @@ type caller struct {
 type request struct {
 	// left is the model from which the request was diverted to a fallback model. It gets the request back if it can
 	// serve before the fallback does.
-	left *member
+	left *teamMember
 	*caller
 	number int
 	// at is the model that buffers or serves the request, and askedFor is the name under which the request reached that
 	// model.
-	at       *member
+	at       *teamMember
 	askedFor string
 	// pod is the Pod that serves the request, or nil while the request is buffered. since is when the buffering or the
 	// response began.
@@ -59,22 +59,22 @@ type request struct {
 
 // offer describes how one model handles requests for a name: its route's destination, and the Pods that can serve them.
 type offer struct {
-	model *member
+	model *teamMember
 	destination
 	pods []*corev1.Pod
 }
 
 // proxyState is what one proxy Pod knows about a model: its request activity and its scale-to-zero settings.
-type plane struct {
+type proxyState struct {
 	*demand.Tracker
 	settings demand.Settings
 }
 
 // configureProxies passes the model's scale-to-zero settings to both proxy Pods. The second proxy Pod gets them one
 // round after the first.
-func (m *member) configurePlanes() {
-	m.planes[0].settings, m.planes[1].settings = m.sleepSettings(), m.planes[0].settings
-	for _, p := range m.planes {
+func (m *teamMember) configureProxies() {
+	m.proxies[0].settings, m.proxies[1].settings = m.scaleToZeroSettings(), m.proxies[0].settings
+	for _, p := range m.proxies {
 		if p.settings.Model != "" {
 			p.Configure(p.settings, m.serves(), m.now)
 		}
@@ -83,21 +83,21 @@ func (m *member) configurePlanes() {
 
 // hasStaleProxy reports whether the second proxy Pod has yet to start or stop buffering requests. That takes only a short round.
 // A full round would be about as long as a light client's idle period, so a pause could hardly ever be confirmed.
-func (m *member) hasStaleProxy() bool {
-	return m.planes[0].settings.HoldsRequests != m.planes[1].settings.HoldsRequests
+func (m *teamMember) hasStaleProxy() bool {
+	return m.proxies[0].settings.HoldsRequests != m.proxies[1].settings.HoldsRequests
 }
 
-func (m *member) witnesses() (list []scaletozero.ProxyReport) {
-	for i, p := range m.planes {
+func (m *teamMember) proxyReports() (list []scaletozero.ProxyReport) {
+	for i, p := range m.proxies {
 		s := p.Status()
 		list = append(list, scaletozero.ProxyReport{Name: fmt.Sprint("llm-", i), State: s.State, Use: s.Use.Since(s.Since), Replica: "leader", Configured: true})
 	}
 	return list
 }
 
-func (m *member) serves() bool { return len(m.offerFor(m.name).pods) > 0 && len(m.served) > 0 }
+func (m *teamMember) serves() bool { return len(m.offerFor(m.name).pods) > 0 && len(m.served) > 0 }
 
-func (m *member) planeOf(r *request) plane { return m.planes[r.number%len(m.planes)] }
+func (m *teamMember) proxyOf(r *request) proxyState { return m.proxies[r.number%len(m.proxies)] }
 
 func (t *team) offersFor(name string) []offer {
 	if t.offers[name] == nil {
@@ -110,7 +110,7 @@ func (t *team) offersFor(name string) []offer {
 	return t.offers[name]
 }
 
-func (m *member) offerFor(name string) offer {
+func (m *teamMember) offerFor(name string) offer {
 	for _, o := range m.team.offersFor(name) {
 		if o.model == m {
 			return o
@@ -120,7 +120,7 @@ func (m *member) offerFor(name string) offer {
 }
 
 func (o offer) readinessFor(r *request) modelrouting.Readiness {
-	switch s := o.model.planeOf(r).settings; {
+	switch s := o.model.proxyOf(r).settings; {
 	case len(o.pods) > 0 && o.model.serves() && !s.HoldsRequests:
 		return modelrouting.Serving
 	case s.Model != "":
@@ -133,7 +133,7 @@ func (o offer) readinessFor(r *request) modelrouting.Readiness {
 // alias, whose requests only occasionally reach a model with a small traffic weight.
 func (t *team) hasPausingClients() bool {
 	return slices.ContainsFunc(t.clients, func(c *caller) bool {
-		return c.pause > 0 || c.interval > 0 || len(t.those(func(m *member) bool { return m.lists(c.name) })) > 1
+		return c.pause > 0 || c.interval > 0 || len(t.membersWhere(func(m *teamMember) bool { return m.lists(c.name) })) > 1
 	})
 }
 
@@ -144,10 +144,10 @@ func (t *team) lightTrafficEvents() (events []time.Time) {
 		if m == nil || c.pause == 0 && c.interval == 0 {
 			continue
 		}
-		events = append(events, c.next, m.now.Add(m.planes[0].NextReview(t.now)), m.now.Add(m.planes[1].NextReview(t.now)))
+		events = append(events, c.next, m.now.Add(m.proxies[0].NextReview(t.now)), m.now.Add(m.proxies[1].NextReview(t.now)))
 		for _, r := range t.requests {
 			if r.at == m && r.pod != nil {
-				events = append(events, r.since.Add(answerTime))
+				events = append(events, r.since.Add(responseTime))
 			}
 		}
 	}
@@ -156,7 +156,7 @@ func (t *team) lightTrafficEvents() (events []time.Time) {
 
 func (t *team) runRequests() {
 	for _, m := range t.members {
-		m.configurePlanes()
+		m.configureProxies()
 	}
 	for _, r := range slices.Clone(t.requests) {
 		t.advance(r)
@@ -177,9 +177,9 @@ func (t *team) runRequests() {
 }
 
 // countRequests updates the model's open requests, which the autoscaler and the drain reports read.
-func (m *member) countRequests() {
+func (m *teamMember) countRequests() {
 	clear(m.load)
-	clear(m.answersAt)
+	clear(m.openUntil)
 	for _, r := range m.team.requests {
 		if r.at != m {
 			continue
@@ -187,7 +187,7 @@ func (m *member) countRequests() {
 		m.load[r.askedFor]++
 		m.noteRequest(r)
 		if r.pod != nil {
-			m.answersAt[r.pod.UID] = r.since.Add(answerTime)
+			m.openUntil[r.pod.UID] = r.since.Add(responseTime)
 		}
 	}
 	if len(m.report().Draining) > 0 {
@@ -212,37 +212,37 @@ func (t *team) route(r *request, name string) {
 	for _, o := range offers {
 		shares = append(shares, modelrouting.WeightedModel{Route: namespace + "/" + o.model.name, Weight: o.rules.Weight, Readiness: o.readinessFor(r)})
 	}
-	answers, due := modelrouting.Choose(uint64(r.number), shares)
-	if due != answers && shares[due].Readiness == modelrouting.ScaledToZero {
-		offers[due].model.planeOf(r).Begin(t.now)
+	chosenIndex, due := modelrouting.Choose(uint64(r.number), shares)
+	if due != chosenIndex && shares[due].Readiness == modelrouting.ScaledToZero {
+		offers[due].model.proxyOf(r).Begin(t.now)
 		offers[due].model.divert(r)
 	}
-	r.at, r.askedFor, r.since = offers[answers].model, name, t.now
-	r.at.planeOf(r).Begin(t.now)
+	r.at, r.askedFor, r.since = offers[chosenIndex].model, name, t.now
+	r.at.proxyOf(r).Begin(t.now)
 	t.advance(r)
 }
 
-func (m *member) divert(r *request) {
-	m.planeOf(r).Divert(m.now)
+func (m *teamMember) divert(r *request) {
+	m.proxyOf(r).Divert(m.now)
 	m.divertedAt = m.now
 }
 
 func (t *team) advance(r *request) {
-	o, p, age := r.at.offerFor(r.askedFor), r.at.planeOf(r), t.Since(r.since)
+	o, p, age := r.at.offerFor(r.askedFor), r.at.proxyOf(r), t.Since(r.since)
 	isOver := false
 	switch {
 	case r.pod != nil:
-		isOver = age >= answerTime || r.at.struck.Has(r.pod.UID)
+		isOver = age >= responseTime || r.at.affectedByFailure.Has(r.pod.UID)
 		if !isOver && t.find(r.pod, r.pod.Name) == nil {
 			t.violate("request cut: Pod %s has stopped while it answered", r.pod.Name)
 		}
 	case o.readinessFor(r) == modelrouting.Serving:
 		r.pod, r.since = o.pods[r.number%len(o.pods)], t.now
-		r.at.answered++
+		r.at.servedRequests++
 	case r.left != nil && r.left.offerFor(r.name).readinessFor(r) == modelrouting.Serving:
 		p.End(t.now)
 		r.at, r.left, r.askedFor = r.left, nil, r.name
-		r.at.planeOf(r).Begin(t.now)
+		r.at.proxyOf(r).Begin(t.now)
 		t.advance(r)
 	case age < p.settings.Hold:
 		isOver = r.patience > 0 && age >= r.patience

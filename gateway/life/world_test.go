@@ -76,7 +76,7 @@ type world struct {
 
 	// isFull is true if the cluster is full, in which case at most podLimit of the model's Pods can have a node.
 	isFull     bool
-	room       int
+	podLimit   int
 	deployment deployment
 	pace       pace
 	// spreads is true if the scheduler prefers the emptiest node. failsEverywhere is true if every engine startup
@@ -90,7 +90,7 @@ type world struct {
 	load                  map[string]int
 	hasNoRequests, isIdle bool
 	// openUntil maps each Pod with an open request to the time at which its last request ends.
-	answersAt map[types.UID]time.Time
+	openUntil map[types.UID]time.Time
 	// chats counts the chat requests that each Pod has received.
 	chats map[types.UID]int
 	tally revisionerrors.Tally
@@ -105,19 +105,19 @@ type world struct {
 
 	// planned is the store's version at the manager's last pass, and failedWrites holds the writes that failed in that
 	// pass.
-	planned    int
-	faults     []action.Fault
-	lastWrite  action.Action
-	requeueAt  time.Time
-	autoscaler *autoscaler
+	planned      int
+	failedWrites []action.Fault
+	lastWrite    action.Action
+	requeueAt    time.Time
+	autoscaler   *autoscaler
 
-	judge
+	checker
 }
 
 func (c *cluster) newWorld(name string) *world {
 	return &world{
-		cluster: c, name: name, judge: newJudge(),
-		load: map[string]int{}, crashes: map[string]int{}, answersAt: map[types.UID]time.Time{}, chats: map[types.UID]int{},
+		cluster: c, name: name, checker: newChecker(),
+		load: map[string]int{}, crashes: map[string]int{}, openUntil: map[types.UID]time.Time{}, chats: map[types.UID]int{},
 	}
 }
 
@@ -196,7 +196,7 @@ func (w *world) round() {
 		w.checkReady()
 	}
 	w.checkPromotedAliases()
-	w.checkStandIns()
+	w.checkReplacements()
 	w.runPeer()
 	w.runNodes()
 	w.runKubelets()
@@ -209,7 +209,7 @@ func (w *world) round() {
 	w.sendChats()
 	w.autoscaler.run()
 	w.checkWindows()
-	w.decideSleep()
+	w.decideScaleToZero()
 	w.runRoleScaling()
 }
 

@@ -185,7 +185,7 @@ func (r *Registry) reconcile(ctx context.Context, name string) (reconcile.Result
 		r.mu.Unlock()
 		return reconcile.Result{}, nil
 	}
-	if wait := n.settled(time.Now(), &r.options); wait > 0 {
+	if wait := n.debounceDelay(time.Now(), &r.options); wait > 0 {
 		r.mu.Unlock()
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
@@ -230,7 +230,7 @@ func (r *Registry) next() (name string, ok bool) {
 }
 
 // debounceDelay returns how long to wait for further changes before writing the Lease.
-func (n *node) settled(now time.Time, o *Options) time.Duration {
+func (n *node) debounceDelay(now time.Time, o *Options) time.Duration {
 	switch {
 	case n.urgent:
 		return 0

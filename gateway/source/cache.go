@@ -47,14 +47,14 @@ func strip(o any) (any, error) {
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
 			InPlaceUpdates: object.Status.InPlaceUpdates, PluginsRecorded: object.Status.PluginsRecorded,
 			ObservedGeneration: object.Status.ObservedGeneration, Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions),
-			Turn: turnStatus(object.Status.Turn), JudgedRevisions: object.Status.JudgedRevisions,
+			Turn: swapStatus(object.Status.Turn), JudgedRevisions: object.Status.JudgedRevisions,
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		kept := modelbackends.ForNames(&object.Spec)
 		kept.Port, kept.Replicas, kept.GatewayRef = object.Spec.Port, object.Spec.Replicas, object.Spec.GatewayRef
 		object.Spec = kept
 		object.Status = aiinfrav1alpha1.VLLMServiceStatus{
-			Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions), Turn: turnStatus(object.Status.Turn),
+			Host: object.Status.Host, Conditions: modelConditions(object.Status.Conditions), Turn: swapStatus(object.Status.Turn),
 			JudgedRevisions: object.Status.JudgedRevisions,
 		}
 	case *metav1.PartialObjectMetadata: // The metadata of a Secret or ConfigMap.
@@ -84,7 +84,7 @@ func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 }
 
 // swapStatus reduces a model's swap status (status.turn) to the part that swapstate.FreesCapacity reads.
-func turnStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatus {
+func swapStatus(status *workloadv1alpha1.TurnStatus) *workloadv1alpha1.TurnStatus {
 	if !swapstate.FreesCapacity(status) {
 		return nil
 	}

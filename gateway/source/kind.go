@@ -212,7 +212,7 @@ func (k *kind[T]) get(name types.NamespacedName) (none T) {
 }
 
 // byIndex returns the objects that match a key in the named informer index.
-func (k *kind[T]) having(index, key string) []any {
+func (k *kind[T]) byIndex(index, key string) []any {
 	k.mu.Lock()
 	informer := k.informer
 	k.mu.Unlock()

@@ -54,14 +54,14 @@ func newReferenced[T client.Object](s *Source, name string, empty T, sameData fu
 	}
 	k.used = func(o *metav1.PartialObjectMetadata) bool {
 		key := keyOf(o)
-		return len(s.gateways.having(byReference, key))+len(s.listenerSets.having(byReference, key))+len(s.gatewayClasses.having(byReference, key)) > 0 ||
+		return len(s.gateways.byIndex(byReference, key))+len(s.listenerSets.byIndex(byReference, key))+len(s.gatewayClasses.byIndex(byReference, key)) > 0 ||
 			s.usedByPolicy(key) || s.usedByProxy(key) || s.usedByAuditLog(key) || key == s.cacheKey.reference().key() || hasKeysOfIssuer(o)
 	}
 	return &referenced[T]{kind: k, empty: empty, sameData: sameData}
 }
 
 func (s *Source) usedByPolicy(key string) bool {
-	return slices.ContainsFunc(s.policyKinds, func(k *kind[client.Object]) bool { return len(k.having(byReference, key)) > 0 })
+	return slices.ContainsFunc(s.policyKinds, func(k *kind[client.Object]) bool { return len(k.byIndex(byReference, key)) > 0 })
 }
 
 // sameSecret reports whether two Secrets have the same data and labels. The labels matter because a Secret opts in to

@@ -33,9 +33,9 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 		return withoutKind(s, kind).WatchesRawSource(crdwatch.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
 	}
 	ofDataPlane := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))
-	ofSleepers := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfProxy))
-	ofTurns := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfProxy))
-	ofWindows := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfAutoscaler))
+	ofScaleToZero := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfProxy))
+	ofSwaps := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfProxy))
+	ofSchedules := workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.RoutesOfAutoscaler))
 	errs := []error{
 		newController(workqueues.GatewayStatus, "GatewayClass", &gatewayv1.GatewayClass{}).
 			WatchesRawSource(source.Kind(w.dataPlanes, &corev1.ConfigMap{}, handler.TypedEnqueueRequestsFromMapFunc(w.classesWith))).
@@ -47,15 +47,15 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofDataPlane)).
 			Complete(reconcile.Func(w.reconcileGateway)),
 		newController(workqueues.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.modelRoutes).
-			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers, beyondLoad)).
-			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSleepers)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofScaleToZero, beyondLoad)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofScaleToZero)).
 			WatchesRawSource(source.Kind(w.dataPlanes, &coordinationv1.Lease{}, handler.TypedEnqueueRequestsFromMapFunc(w.routesOfLease))).
-			WatchesRawSource(crdwatch.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, ofWindows, scaletozero.ScheduleChanges)).
+			WatchesRawSource(crdwatch.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, ofSchedules, scaletozero.ScheduleChanges)).
 			Complete(reconcile.Func(w.reconcileModel)),
 		withoutKind(workqueues.RouteStatus, "Turn").WatchesRawSource(w.scaleToZero).
 			WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.HTTPRoute{}, workqueues.AtOnce(handler.EnqueueRequestsFromMapFunc(w.scaleToZero.SwapsOfRoute)))).
-			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofTurns, beyondLoad)).
-			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofTurns)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSwaps, beyondLoad)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSwaps)).
 			Complete(w.scaleToZero),
 	}
 	for _, kind := range w.shared {
@@ -65,8 +65,8 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 		}
 		builder := newController(s, kind.name, kind.example).WatchesRawSource(&kind.Trigger)
 		if kind.name == gangwayv1alpha1.TokenPolicyKind {
-			ofStore := handler.EnqueueRequestsFromMapFunc(w.policiesOfLease)
-			builder = builder.WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofStore, beyondLoad))
+			ofValkey := handler.EnqueueRequestsFromMapFunc(w.policiesOfLease)
+			builder = builder.WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofValkey, beyondLoad))
 		}
 		errs = append(errs, builder.Complete(w.reconcileEntries(kind)))
 	}

@@ -75,7 +75,7 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
-		recheck, err := w.addStoreFailures(ctx, request.Namespace, ours)
+		recheck, err := w.addValkeyFailures(ctx, request.Namespace, ours)
 		if err != nil {
 			return reconcile.Result{}, err
 		}

@@ -132,7 +132,7 @@ func (w *Writer) reports(ctx context.Context, name types.NamespacedName) (report
 func (d *dataPlanes) merge(g *gatewayv1.Gateway, translated *gatewayv1.GatewayStatus, state metav1.Condition) gatewayv1.GatewayStatus {
 	next := *g.Status.DeepCopy()
 	conditions := slices.Clone(translated.Conditions)
-	d.refuse(conditions)
+	d.rejectInvalidParameters(conditions)
 	if meta.FindStatusCondition(conditions, state.Type) == nil {
 		conditions = append(conditions, state)
 	}

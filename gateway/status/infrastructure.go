@@ -54,7 +54,7 @@ func (i infrastructure) known(g *gatewayv1.Gateway) bool {
 }
 
 // rejectInvalidParameters changes a Gateway's Accepted condition from True to False if its parameters are invalid.
-func (i infrastructure) refuse(conditions []metav1.Condition) {
+func (i infrastructure) rejectInvalidParameters(conditions []metav1.Condition) {
 	for j := range conditions {
 		c := &conditions[j]
 		if i.invalidParameters && c.Type == string(gatewayv1.GatewayConditionAccepted) && c.Status == metav1.ConditionTrue {

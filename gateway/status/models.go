@@ -82,7 +82,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	if entry == nil {
 		return result, nil
 	}
-	sleepChanged, recheck, err := w.setSleep(ctx, route)
+	scaleToZeroChanged, recheck, err := w.setScaleToZeroConditions(ctx, route)
 	if err != nil {
 		return result, err
 	}
@@ -107,7 +107,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 		result.RequeueAfter = demand.Interval
 	}
 	podsChanged := setCondition(entry, podreport.ConditionType, pods, route.Generation)
-	if sleepChanged || podsChanged {
+	if scaleToZeroChanged || podsChanged {
 		if _, err := w.update(ctx, route); err != nil {
 			return reconcile.Result{}, err
 		}
@@ -117,24 +117,24 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 
 // setScaleToZeroConditions sets the schedule and idle conditions in a route that has this controller's status entry. It
 // does not write the route to the API server.
-func (w *Writer) setSleep(ctx context.Context, route *gatewayv1.HTTPRoute) (changed bool, recheck time.Duration, _ error) {
+func (w *Writer) setScaleToZeroConditions(ctx context.Context, route *gatewayv1.HTTPRoute) (changed bool, recheck time.Duration, _ error) {
 	model, entry, own := w.ownEntry(route)
-	window, err := w.scaleToZero.Schedule(ctx, model, entry.Conditions)
+	schedule, err := w.scaleToZero.Schedule(ctx, model, entry.Conditions)
 	if err != nil {
 		return false, 0, err
 	}
-	windowChanged := setCondition(entry, scaletozero.ConditionSchedule, window, route.Generation)
+	scheduleChanged := setCondition(entry, scaletozero.ConditionSchedule, schedule, route.Generation)
 	now := time.Now()
-	idle, takesTurns, err := w.scaleToZero.Idle(ctx, model, own, entry.Conditions, now)
-	if err != nil || takesTurns {
-		return windowChanged, 0, err
+	idle, isSwappable, err := w.scaleToZero.Idle(ctx, model, own, entry.Conditions, now)
+	if err != nil || isSwappable {
+		return scheduleChanged, 0, err
 	}
 	if idle != nil {
 		recheck = w.scaleToZero.Recheck(model, entry.Conditions, now)
 	}
-	hadTurn := meta.RemoveStatusCondition(&entry.Conditions, swapstate.ConditionType)
+	hadSwap := meta.RemoveStatusCondition(&entry.Conditions, swapstate.ConditionType)
 	idleChanged := setCondition(entry, names.ConditionIdle, idle, route.Generation)
-	return windowChanged || hadTurn || idleChanged, recheck, nil
+	return scheduleChanged || hadSwap || idleChanged, recheck, nil
 }
 
 // ownEntry returns the model that owns a route, this controller's entry in the route's status, and the Gateway of that
@@ -160,8 +160,8 @@ func (r ownRoutes) Entry(route *gatewayv1.HTTPRoute) (string, *gatewayv1.RoutePa
 func (r ownRoutes) Store(ctx context.Context, route *gatewayv1.HTTPRoute, v scaletozero.Decision) (isStored bool, err error) {
 	_, entry, _ := r.w.ownEntry(route)
 	idleChanged := setCondition(entry, names.ConditionIdle, &v.Idle, route.Generation)
-	turnChanged := setCondition(entry, swapstate.ConditionType, v.Swap.Condition(), route.Generation)
-	if !idleChanged && !turnChanged {
+	swapChanged := setCondition(entry, swapstate.ConditionType, v.Swap.Condition(), route.Generation)
+	if !idleChanged && !swapChanged {
 		return true, nil
 	}
 	return r.w.update(ctx, route)

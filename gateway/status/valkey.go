@@ -29,20 +29,20 @@ import (
 
 // addValkeyFailures updates a TokenPolicy's status entries for the Gateways whose Valkey is failing or can lose usage
 // data. If a proxy Pod of such a Gateway is disconnected, it returns the time until that Pod's report expires.
-func (w *Writer) addStoreFailures(ctx context.Context, namespace string, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
+func (w *Writer) addValkeyFailures(ctx context.Context, namespace string, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	for i, entry := range entries {
-		if !promises(entry.Conditions, conditions.SharedLimitsNote) && !promises(entry.Conditions, conditions.StoredUsageNote) {
+		if !hasAcceptedNote(entry.Conditions, conditions.SharedLimitsNote) && !hasAcceptedNote(entry.Conditions, conditions.StoredUsageNote) {
 			continue
 		}
 		reports, stale, err := w.reports(ctx, ancestorName(entry.ParentRef, namespace))
 		if err != nil {
 			return 0, err
 		}
-		reports = slices.DeleteFunc(slices.Clone(reports), func(r *discovery.Report) bool { return !findsFaultWithStore(r) })
+		reports = slices.DeleteFunc(slices.Clone(reports), func(r *discovery.Report) bool { return !hasValkeyProblem(r) })
 		if len(reports) == 0 {
 			continue
 		}
-		entries[i].Conditions = withStoreFailure(withUsageAtRisk(entry.Conditions, reports), reports)
+		entries[i].Conditions = withValkeyFailure(withUsageAtRisk(entry.Conditions, reports), reports)
 		if stale > 0 && (recheck == 0 || stale < recheck) {
 			recheck = stale
 		}
@@ -51,24 +51,24 @@ func (w *Writer) addStoreFailures(ctx context.Context, namespace string, entries
 }
 
 // hasAcceptedNote reports whether the message of a policy's translated Accepted condition contains the note.
-func promises(translated []metav1.Condition, note string) bool {
+func hasAcceptedNote(translated []metav1.Condition, note string) bool {
 	accepted := meta.FindStatusCondition(translated, string(gatewayv1.PolicyConditionAccepted))
 	return accepted != nil && strings.Contains(accepted.Message, note)
 }
 
-func findsFaultWithStore(r *discovery.Report) bool {
+func hasValkeyProblem(r *discovery.Report) bool {
 	return r != nil && (r.Load.StoreFailure != "" || r.Load.UsageStore != valkeyerror.Usage{})
 }
 
 // withValkeyFailure returns a copy of a policy's conditions that reflects a Valkey failure. It replaces the notes about
 // shared limits and stored usage that are no longer true, and adds a StoreUnavailable condition with the cause.
-func withStoreFailure(translated []metav1.Condition, reports []*discovery.Report) []metav1.Condition {
+func withValkeyFailure(translated []metav1.Condition, reports []*discovery.Report) []metav1.Condition {
 	result := slices.Clone(translated)
 	accepted := meta.FindStatusCondition(result, string(gatewayv1.PolicyConditionAccepted))
 	var unavailable *metav1.Condition
 	takeBack := func(promise, instead string, failureOf func(*discovery.Report) valkeyerror.Reason, explain func(valkeyerror.Reason) string) {
 		failing := slices.IndexFunc(reports, func(r *discovery.Report) bool { return failureOf(r) != "" })
-		if failing < 0 || !promises(translated, promise) {
+		if failing < 0 || !hasAcceptedNote(translated, promise) {
 			return
 		}
 		accepted.Message = strings.Replace(accepted.Message, promise,
@@ -103,7 +103,7 @@ func withUsageAtRisk(translated []metav1.Condition, reports []*discovery.Report)
 		reason = cmp.Or(reason, conditions.ReasonStoreEvicts)
 		risks = append(risks, "The rateLimitStore evicts usage data when its memory is full; set maxmemory-policy noeviction.")
 	}
-	if reason == "" || !promises(translated, conditions.StoredUsageNote) {
+	if reason == "" || !hasAcceptedNote(translated, conditions.StoredUsageNote) {
 		return translated
 	}
 	return append(slices.Clip(translated), metav1.Condition{
@@ -119,7 +119,7 @@ func (w *Writer) policiesOfLease(ctx context.Context, lease client.Object) (requ
 	w.mu.Lock()
 	result := w.result
 	w.mu.Unlock()
-	if result == nil || !findsFaultWithStore(w.loads.Read(lease.(*coordinationv1.Lease))) {
+	if result == nil || !hasValkeyProblem(w.loads.Read(lease.(*coordinationv1.Lease))) {
 		return nil
 	}
 	gateway := gatewayOf(ctx, lease)[0].NamespacedName

@@ -82,7 +82,7 @@ func New(o Options) *Translator {
 	policyStatus := crosscheck.New(objects, attachments, allPolicies)
 
 	// Find the models that share an alias but have different access policies.
-	differingGuards := aliaspolicycheck.New(objects, attachments)
+	differingAccessPolicies := aliaspolicycheck.New(objects, attachments)
 
 	// Order each hostname's rules by precedence, together with their policies.
 	allHosts := hosts.New(objects, gateways, attachments, allPolicies)
@@ -90,7 +90,7 @@ func New(o Options) *Translator {
 	// Assemble the Snapshots and the status.
 	assembled := assembly.New(assembly.Input{
 		Cluster: objects, Gateways: gateways, Backends: allBackends, Servers: allServers, Attachments: attachments,
-		Policies: allPolicies, DifferingAccessPolicies: differingGuards, Hosts: allHosts, Controller: o.ControllerName,
+		Policies: allPolicies, DifferingAccessPolicies: differingAccessPolicies, Hosts: allHosts, Controller: o.ControllerName,
 	})
 	return &Translator{cluster: objects, result: collectResult(gateways, allPolicies, policyStatus, assembled)}
 }

@@ -57,7 +57,7 @@ func sessionMatcher(backends []ir.WeightedBackend) (*matcherv3.Matcher, error) {
 			last = clusterName(b)
 			break
 		}
-		predicate, err := share(sum, total)
+		predicate, err := clientFraction(sum, total)
 		if err != nil {
 			return nil, err
 		}
@@ -76,7 +76,7 @@ func sessionMatcher(backends []ir.WeightedBackend) (*matcherv3.Matcher, error) {
 }
 
 // clientFraction returns a predicate that matches the fraction part/total of clients, based on their source port.
-func share(part, total uint64) (*matcherv3.Matcher_MatcherList_Predicate, error) {
+func clientFraction(part, total uint64) (*matcherv3.Matcher_MatcherList_Predicate, error) {
 	input, err := extension("envoy.matching.inputs.source_port", &networkv3.SourcePortInput{})
 	if err != nil {
 		return nil, err

@@ -114,7 +114,7 @@ func describeClient(m *hcmv3.HttpConnectionManager, t trust) error {
 	if t == (trust{}) {
 		mutations = append(mutations, removeHeader("x-real-ip"), removeHeaders("x-forwarded-"))
 	} else {
-		trustErr = believeProxies(m, t)
+		trustErr = trustProxies(m, t)
 	}
 	// Envoy adds X-Forwarded-For and X-Forwarded-Proto itself, after these mutations.
 	mutations = append(mutations, addIfAbsent("x-forwarded-host", "%REQ(:AUTHORITY)%"))
@@ -142,7 +142,7 @@ end
 `
 
 // trustProxies configures Envoy to take the client's address from X-Forwarded-For.
-func believeProxies(m *hcmv3.HttpConnectionManager, t trust) error {
+func trustProxies(m *hcmv3.HttpConnectionManager, t trust) error {
 	m.XffNumTrustedHops = t.hops
 	if t.hops == 0 {
 		cidrs, err := t.cidrs()

@@ -98,7 +98,7 @@ func outlierDetection(o balancing.Outliers) *clusterv3.OutlierDetection {
 	}
 }
 
-func (b *upstream) healthCheck(h balancing.HealthCheck) *corev3.HealthCheck {
+func (u *upstream) healthCheck(h balancing.HealthCheck) *corev3.HealthCheck {
 	request := &corev3.HealthCheck_HttpHealthCheck{
 		Path: h.Path,
 		// The default is the backend cluster's name, which is not a valid hostname.
@@ -108,10 +108,10 @@ func (b *upstream) healthCheck(h balancing.HealthCheck) *corev3.HealthCheck {
 		// threshold.
 		RetriableStatuses: []*typev3.Int64Range{{Start: 300, End: 600}},
 	}
-	if b.TLS != nil {
-		request.Host = cmp.Or(b.TLS.ServerName, request.GetHost())
+	if u.TLS != nil {
+		request.Host = cmp.Or(u.TLS.ServerName, request.GetHost())
 	}
-	if b.Protocol == ir.H2C {
+	if u.Protocol == ir.H2C {
 		request.CodecClientType = typev3.CodecClientType_HTTP2
 	}
 	return &corev3.HealthCheck{
@@ -125,11 +125,11 @@ func (b *upstream) healthCheck(h balancing.HealthCheck) *corev3.HealthCheck {
 	}
 }
 
-func (b *upstream) setHTTPOptions(c *clusterv3.Cluster, idle time.Duration) error {
+func (u *upstream) setHTTPOptions(c *clusterv3.Cluster, idle time.Duration) error {
 	protocol := &httpv3.HttpProtocolOptions_ExplicitHttpConfig{
 		ProtocolConfig: &httpv3.HttpProtocolOptions_ExplicitHttpConfig_HttpProtocolOptions{HttpProtocolOptions: &corev3.Http1ProtocolOptions{}},
 	}
-	if b.Protocol == ir.H2C {
+	if u.Protocol == ir.H2C {
 		protocol.ProtocolConfig = &httpv3.HttpProtocolOptions_ExplicitHttpConfig_Http2ProtocolOptions{Http2ProtocolOptions: &corev3.Http2ProtocolOptions{}}
 	}
 	options, err := pack(&httpv3.HttpProtocolOptions{

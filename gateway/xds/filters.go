@@ -150,8 +150,8 @@ func unavailable(encoded []byte, source *ir.Route, filter string) ([]byte, error
 		return nil, err
 	}
 	reason := "the route needs the filter " + filter + ", which this version of the data plane does not have"
-	closed := &routev3.Route{Name: r.GetName(), Match: r.GetMatch(), Action: refuse(reason)}
-	if isGuarded := slices.ContainsFunc(source.Filters, func(f ir.FilterRef) bool { return !f.Optional }); isGuarded {
+	closed := &routev3.Route{Name: r.GetName(), Match: r.GetMatch(), Action: reject(reason)}
+	if hasAccessPolicy := slices.ContainsFunc(source.Filters, func(f ir.FilterRef) bool { return !f.Optional }); hasAccessPolicy {
 		// Without this hint, the proxy would treat the route as unrestricted, and list its model for all clients.
 		addHint(&closed.Metadata, "closed", structpb.NewStringValue(reason))
 	}
@@ -159,7 +159,7 @@ func unavailable(encoded []byte, source *ir.Route, filter string) ([]byte, error
 }
 
 // reject returns a route action that responds with status 503 and the reason as its body.
-func refuse(reason string) *routev3.Route_DirectResponse {
+func reject(reason string) *routev3.Route_DirectResponse {
 	action := respond(http.StatusServiceUnavailable)
 	action.DirectResponse.Body = &corev3.DataSource{Specifier: &corev3.DataSource_InlineString{InlineString: reason + "\n"}}
 	return action

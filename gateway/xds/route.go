@@ -41,7 +41,7 @@ func route(r *ir.Route) (*routev3.Route, error) {
 	switch {
 	case err != nil:
 	case r.Closed != "":
-		out.Action = refuse("a policy of the route cannot be enforced")
+		out.Action = reject("a policy of the route cannot be enforced")
 		addHint(&out.Metadata, "closed", structpb.NewStringValue(r.Closed))
 	case r.Redirect != nil:
 		var action *routev3.RedirectAction

@@ -13,21 +13,21 @@ import (
 const systemAuthorities = "/etc/ssl/certs/ca-certificates.crt"
 
 // transportSocket returns the TLS configuration for connections to the backend.
-func (b *upstream) transportSocket() (*corev3.TransportSocket, error) {
+func (u *upstream) transportSocket() (*corev3.TransportSocket, error) {
 	common := &tlsv3.CommonTlsContext{}
-	switch b.Protocol {
+	switch u.Protocol {
 	case ir.HTTP1:
 		common.AlpnProtocols = []string{"http/1.1"}
 	case ir.H2C:
 		common.AlpnProtocols = []string{"h2"}
 	}
-	if !b.TLS.Unverified {
-		validate(common, b.TLS)
+	if !u.TLS.Unverified {
+		validate(common, u.TLS)
 	}
-	if b.clientCertificate != "" {
-		common.TlsCertificateSdsSecretConfigs = []*tlsv3.SdsSecretConfig{{Name: b.clientCertificate, SdsConfig: ads()}}
+	if u.clientCertificate != "" {
+		common.TlsCertificateSdsSecretConfigs = []*tlsv3.SdsSecretConfig{{Name: u.clientCertificate, SdsConfig: ads()}}
 	}
-	return tlsSocket(&tlsv3.UpstreamTlsContext{Sni: b.TLS.ServerName, CommonTlsContext: common})
+	return tlsSocket(&tlsv3.UpstreamTlsContext{Sni: u.TLS.ServerName, CommonTlsContext: common})
 }
 
 func tlsSocket(context message) (*corev3.TransportSocket, error) {

@@ -53,12 +53,12 @@ func DefaultTarget(replica demand.Size) int { return max(1, replica.Slots*3/4) }
 func (p Policy) replicasFor(requests int) int { return (requests+p.Target-1)/p.Target + p.Unusable }
 
 // withMargin returns the number of requests increased by 25%.
-func amply(requests int) int { return requests + requests/4 }
+func withMargin(requests int) int { return requests + requests/4 }
 
 // fewerWouldDo reports whether fewer replicas than d.Replicas could handle the recent peak plus a 25% margin. The
 // margin keeps the status from flapping when the load is on the boundary between two replica counts.
 func (p Policy) fewerWouldDo(d Decision) bool {
-	return max(p.Min, p.replicasFor(amply(d.Peak))) < d.Replicas
+	return max(p.Min, p.replicasFor(withMargin(d.Peak))) < d.Replicas
 }
 
 // Observation is a snapshot of the requests and replicas of a model, or of one of its roles. Decide expects an
@@ -129,7 +129,7 @@ func Fresh() History { return History{last: Observation{Complete: true}} }
 const (
 	// recentWindow and maxStabilizationTime are the lower and upper bounds of stabilizationTime. recentWindow is also
 	// the period that Decision.Peak covers.
-	recently, maxChanceTime = 30 * time.Second, 2 * time.Minute
+	recentWindow, maxStabilizationTime = 30 * time.Second, 2 * time.Minute
 	// maxGap is how long the load still counts as known without a complete Observation.
 	maxGap = 15 * time.Second
 	// burstEnd is how long there must be no backlog before a burst counts as ended.
@@ -141,8 +141,8 @@ const (
 func Decide(p Policy, m History, o Observation) (Decision, History) {
 	m = m.observe(p, o)
 	isComplete, o := o.Complete, m.last
-	d := Decision{Peak: m.highs.within(o.Time, recently), LoadingTime: m.loading.expected(o.Time)}
-	rising := -m.lows.within(o.Time, chanceTime(o))
+	d := Decision{Peak: m.highs.within(o.Time, recentWindow), LoadingTime: m.loading.expected(o.Time)}
+	rising := -m.lows.within(o.Time, stabilizationTime(o))
 	if m.backlog.exists() {
 		rising = m.backlog.counted(p, d.LoadingTime)
 		d.Backlogged = o.Demand() - rising
@@ -154,7 +154,7 @@ func Decide(p Policy, m History, o Observation) (Decision, History) {
 		d.Replicas = o.Replicas
 	case burstHasEnded:
 		keep = burstEnd
-		d.Replicas = min(o.Replicas, max(o.Serving, p.replicasFor(amply(m.highs.within(o.Time, keep)))))
+		d.Replicas = min(o.Replicas, max(o.Serving, p.replicasFor(withMargin(m.highs.within(o.Time, keep)))))
 	default:
 		kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
 		d.Replicas = min(o.Replicas, kept)
@@ -167,7 +167,7 @@ func Decide(p Policy, m History, o Observation) (Decision, History) {
 	d.AboveMax = d.Replicas == p.Max && p.replicasFor(m.highs.within(o.Time, p.Delay)) > p.Max
 	d.Falling = p.fewerWouldDo(d)
 	if p.Split.Divide != nil {
-		d = m.followNames(p, d, rising, keep)
+		d = m.applySplit(p, d, rising, keep)
 	}
 	if burstHasEnded && d.Replicas < o.Replicas {
 		d.Cancelled, m.cancelled = true, o.Time
@@ -178,12 +178,12 @@ func Decide(p Policy, m History, o Observation) (Decision, History) {
 
 // stabilizationTime returns how long a rise that could be random variation must last before it adds replicas. The time
 // follows the average request duration, because requests that overlap by chance keep the count high for that long.
-func chanceTime(o Observation) time.Duration {
+func stabilizationTime(o Observation) time.Duration {
 	if o.Finished == 0 {
-		return recently
+		return recentWindow
 	}
-	seconds := min(float64(o.Open)/o.Finished, maxChanceTime.Seconds())
-	return max(recently, time.Duration(seconds)*time.Second)
+	seconds := min(float64(o.Open)/o.Finished, maxStabilizationTime.Seconds())
+	return max(recentWindow, time.Duration(seconds)*time.Second)
 }
 
 // burstHasEnded reports whether the replicas that are loading were added for a backlog that the serving replicas have
@@ -218,12 +218,12 @@ func (m History) observe(p Policy, o Observation) History {
 	if !o.Complete || isDown || o.Replicas > m.last.Replicas {
 		floor = o.Replicas
 	}
-	m.highs = m.highs.add(o.Time, o.Demand(), max(p.Delay, recently))
-	m.lows = m.lows.add(o.Time, -o.Demand(), maxChanceTime)
+	m.highs = m.highs.add(o.Time, o.Demand(), max(p.Delay, recentWindow))
+	m.lows = m.lows.add(o.Time, -o.Demand(), maxStabilizationTime)
 	m.floors = m.floors.add(o.Time, max(floor, p.Scheduled), p.Delay)
 	for side, requests := range o.OnlyFor {
 		h := &m.onlyFor[side]
-		h.highs, h.lows = h.highs.add(o.Time, requests, max(p.Delay, recently)), h.lows.add(o.Time, -requests, maxChanceTime)
+		h.highs, h.lows = h.highs.add(o.Time, requests, max(p.Delay, recentWindow)), h.lows.add(o.Time, -requests, maxStabilizationTime)
 	}
 
 	// Bursts that recur within the Delay are the model's normal load. If the scale-up for each burst were cancelled, no

@@ -12,7 +12,7 @@ const (
 	minTrend, maxTrend = 8 * time.Second, time.Minute
 	// reportRampUp is how long it takes for requests that arrive all at once to appear fully in the load reports. That
 	// ramp-up must not be mistaken for a growing backlog.
-	rampOfReports = 2 * time.Second
+	reportRampUp = 2 * time.Second
 	// spareReplicas is how many replicas a growing backlog can add beyond those that the offered load needs. The spare
 	// replicas clear the backlog, and are available if the load keeps rising while the replicas load.
 	spareReplicas = 4
@@ -34,7 +34,7 @@ func (b backlog) exists() bool { return len(b.trend) > 0 }
 
 // randomVariation returns how far a number of concurrent requests can rise while the load is steady. With independent
 // clients, the number varies by its square root, and the load reports are also rounded.
-func chance(requests int) int {
+func randomVariation(requests int) int {
 	return min(max(int(3*math.Sqrt(float64(requests))), requests/5), requests/2)
 }
 
@@ -42,7 +42,7 @@ func chance(requests int) int {
 func (b backlog) follow(p Policy, last, o Observation) backlog {
 	served, isNew := o.Serving*p.Target, !b.exists()
 	switch {
-	case o.Demand() <= served, isNew && o.Demand() <= served+chance(served):
+	case o.Demand() <= served, isNew && o.Demand() <= served+randomVariation(served):
 		return backlog{}
 	case !last.Complete && (isNew || o.Complete):
 		// The reports were incomplete, so these requests may have been piling up unobserved for a long time.
@@ -50,7 +50,7 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 	case isNew && last.Time.IsZero():
 		return backlog{began: o.Time, trend: trend{o}} // This is the first Observation after Fresh, so it counts immediately.
 	case isNew:
-		return backlog{began: o.Time, settles: o.Time.Add(rampOfReports + minTrend), trend: trend{o}}
+		return backlog{began: o.Time, settles: o.Time.Add(reportRampUp + minTrend), trend: trend{o}}
 	}
 	b.trend = append(slices.Clip(b.trend), o).last(b.trendLength(o.Time))
 	if !o.Time.Before(b.settles) && (b.trend.isGrowing(p) || b.trend.overflows()) {
@@ -64,7 +64,7 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 // noticed quickly.
 func (b backlog) trendLength(now time.Time) time.Duration {
 	age := now.Sub(b.began)
-	length := age - rampOfReports
+	length := age - reportRampUp
 	if b.hasPiledUp {
 		length = age / 3
 	}
@@ -76,11 +76,11 @@ func (b backlog) trendLength(now time.Time) time.Duration {
 func (b backlog) counted(p Policy, loadingTime time.Duration) int {
 	o := b.trend.newest()
 	remaining := max(0, o.Demand()-b.trend.fallIn(loadingTime))
-	isStanding := b.trend.length() >= b.trendLength(o.Time) && b.trend.isStanding(p)
+	isSteady := b.trend.length() >= b.trendLength(o.Time) && b.trend.isSteady(p)
 	switch {
 	case o.Time.Before(b.settles):
 		return 0
-	case !b.hasPiledUp, isStanding:
+	case !b.hasPiledUp, isSteady:
 		return remaining
 	case b.trend.isShrinking():
 		return 0 // The serving replicas finish requests faster than new requests arrive.

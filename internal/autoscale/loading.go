@@ -33,14 +33,14 @@ func (l loading) follow(last, o Observation, forBurst bool) loading {
 	idle := loading{measured: l.measured}
 	wereAdded := !last.Time.IsZero() && o.Replicas > last.Replicas
 	if l.began.IsZero() {
-		wakes := last.ScaledToZero && !o.ScaledToZero
+		isColdStart := last.ScaledToZero && !o.ScaledToZero
 		// If other replicas are already loading, the time cannot be measured, because it is unknown which replica will
 		// serve next.
-		canBeTimed := wakes || wereAdded && last.Serving >= last.Replicas
+		canBeTimed := isColdStart || wereAdded && last.Serving >= last.Replicas
 		if !canBeTimed {
 			return idle
 		}
-		l.began, l.from, l.mayCancel = last.Time, last.Serving, !wakes
+		l.began, l.from, l.mayCancel = last.Time, last.Serving, !isColdStart
 	}
 	switch {
 	case o.Replicas <= l.from || o.LacksCapacity || o.ScaledToZero:

@@ -99,11 +99,11 @@ func (p Policy) keptFor(side Side, requests, replicas int) int {
 
 // applySplit corrects a Decision with the three rules of Split. counted is the number of requests that count toward a
 // scale-up. keep is how long the requests that only one Side can serve keep that Side's replicas from being removed.
-func (m History) followNames(p Policy, d Decision, counted int, keep time.Duration) Decision {
+func (m History) applySplit(p Policy, d Decision, counted int, keep time.Duration) Decision {
 	o := m.last
 	lasting, present := nameLoad{all: counted}, nameLoad{o.OnlyFor, o.Demand()}
 	for side, h := range m.onlyFor {
-		lasting.only[side] = -h.lows.within(o.Time, chanceTime(o))
+		lasting.only[side] = -h.lows.within(o.Time, stabilizationTime(o))
 	}
 	// The requests that cause a surge can be too recent to appear in lasting.
 	cause := lasting
@@ -123,8 +123,8 @@ func (m History) followNames(p Policy, d Decision, counted int, keep time.Durati
 	d.Falling = p.fewerWouldDo(d)
 	for side := range Sides {
 		d.Starved[side] = cause.only[side] > has[side] && next[side] <= has[side]
-		peak := m.onlyFor[side].highs.within(o.Time, recently)
-		d.KeptFor[side] = d.Falling && p.keptFor(side, amply(peak), d.Replicas) == d.Replicas
+		peak := m.onlyFor[side].highs.within(o.Time, recentWindow)
+		d.KeptFor[side] = d.Falling && p.keptFor(side, withMargin(peak), d.Replicas) == d.Replicas
 	}
 	d.Falling = d.Falling && d.KeptFor == [Sides]bool{}
 	return d

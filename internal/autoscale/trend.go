@@ -54,7 +54,7 @@ func (t trend) overflows() bool { return t.newest().TurnedAway > t.newest().Open
 // isSteady reports whether a new request arrives for each request that ends. A backlog also stops growing when its
 // queue overflows or when new replicas begin to serve, but those cases do not count, because they say nothing about the
 // clients.
-func (t trend) isStanding(p Policy) bool {
+func (t trend) isSteady(p Policy) bool {
 	o := t.newest()
 	hasSameServers := o.Serving > 0 && o.Serving == t.oldest().Serving
 	spread := t.highest().All() - slices.MinFunc(t, byRequests).All()

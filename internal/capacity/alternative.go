@@ -20,7 +20,7 @@ func OtherNode(dra *DRA, pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.
 			c.Nodes = append(c.Nodes, n)
 		}
 	}
-	c, q := c.ask([]*corev1.Pod{&replacement})
+	c, q := c.newQuery([]*corev1.Pod{&replacement})
 	q = q.countingOnly(slices.DeleteFunc(q.resources(), func(name corev1.ResourceName) bool { return !isDevice(name) })).onEmpty(c)
 	for i := range c.Nodes {
 		if q.hasSlotOn(i) {
@@ -33,7 +33,7 @@ func OtherNode(dra *DRA, pod *corev1.Pod, nodes iter.Seq[*corev1.Node]) *corev1.
 // PossibleNodes returns the nodes that could run a Pod if they were empty, and the subset that has capacity for the Pod now. It
 // ignores each node's maximum number of Pods. It returns no nodes if it cannot tell which nodes have the devices that the Pod claims.
 func PossibleNodes(c *Cluster, pod *corev1.Pod) (large, free []*corev1.Node) {
-	c, q := c.ask([]*corev1.Pod{pod})
+	c, q := c.newQuery([]*corev1.Pod{pod})
 	if needs := q.shapes[0].devices; len(pod.Spec.ResourceClaims) > 0 && len(needs.counted) == 0 && needs.pinnedTo == "" {
 		return nil, nil
 	}

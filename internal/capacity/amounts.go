@@ -48,7 +48,7 @@ func (a Amounts) add(other Amounts, times int) {
 }
 
 // countFits returns how many times the given requests fit into a.
-func (a Amounts) holds(requests Amounts) int {
+func (a Amounts) countFits(requests Amounts) int {
 	times := int64(math.MaxInt32)
 	for name, request := range requests {
 		times = min(times, max(0, a[name])/request)

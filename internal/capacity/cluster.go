@@ -32,7 +32,7 @@ type Cluster struct {
 	// released contains the Pods and placeholders whose DRA devices Without has freed.
 	released sets.Set[*corev1.Pod]
 	// assumed lists, for each node, the free DRA devices that pending Pods are assumed to take.
-	promised map[string][]*dra.Device
+	assumed map[string][]*dra.Device
 	// pools holds the DRA devices that the Pods of a query can get, by resource. It is set only in the copy that
 	// newQuery returns. hasUnreadClaims is true if those devices may be allocated to ResourceClaims that could not be
 	// read.

@@ -112,7 +112,7 @@ func explainNoDevices(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest, matc
 	case errors.Is(err, dra.ErrNoClass):
 		p := newProblem("a DeviceClass", fmt.Sprintf("DeviceClass %s does not exist", r.DeviceClassName), "install the DRA driver that provides this class")
 		if others := catalog.ClassNames(); len(others) > 0 {
-			p.ways = append(p.ways, "use a claim for an existing class ("+listed(others)+")")
+			p.fixes = append(p.fixes, "use a claim for an existing class ("+listed(others)+")")
 		}
 		return p.withoutDriver(r.DeviceClassName)
 	case err != nil:

@@ -187,7 +187,7 @@ func (c *Cluster) addSurplus(sh *podShape, index int) {
 // heldOn returns the DRA devices that are still in use on a node if the holders in released are removed. It includes
 // the devices that pending Pods are assumed to take.
 func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*dra.Device {
-	held := c.promised[node]
+	held := c.assumed[node]
 	for _, holder := range c.DRA.holdersOn[node] {
 		if !released.Has(holder) {
 			held = union(held, c.DRA.held[holder])
@@ -265,7 +265,7 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 
 // assumeDevices marks free DRA devices on a node as taken by one Pod of the shape. It prefers the devices in the pools
 // of contested, which are the devices that another query needs.
-func (c *Cluster) promise(sh *podShape, node *Node, contested *Cluster) {
+func (c *Cluster) assumeDevices(sh *podShape, node *Node, contested *Cluster) {
 	sh.candidatesOn(node, func(_ deviceRequest, candidates []*dra.Device, count int64) {
 		var preferred []*dra.Device
 		for _, name := range slices.Sorted(maps.Keys(contested.pools)) {
@@ -273,7 +273,7 @@ func (c *Cluster) promise(sh *podShape, node *Node, contested *Cluster) {
 		}
 		for _, d := range union(preferred, candidates) {
 			if count > 0 && slices.Contains(candidates, d) && c.DRA.Catalog.Available([]*dra.Device{d}, c.heldOn(node.Name, c.released)) > 0 {
-				c.promised[node.Name], count = append(slices.Clip(c.promised[node.Name]), d), count-1
+				c.assumed[node.Name], count = append(slices.Clip(c.assumed[node.Name]), d), count-1
 			}
 		}
 	})

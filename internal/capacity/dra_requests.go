@@ -19,7 +19,7 @@ import (
 type claimProblem struct {
 	// lack completes the phrase "waiting for", and why is a sentence that explains the problem.
 	lack, why string
-	ways      []string
+	fixes     []string
 	// lacksGPUDriver is true if the first suggested fix is to install a DRA driver for GPUs. driver is the driver's name, if it is
 	// known.
 	lacksGPUDriver bool
@@ -35,8 +35,8 @@ func (p *claimProblem) withoutDriver(class string) *claimProblem {
 	return p
 }
 
-func newProblem(lack, why string, ways ...string) *claimProblem {
-	return &claimProblem{lack: lack, why: why, ways: ways}
+func newProblem(lack, why string, fixes ...string) *claimProblem {
+	return &claimProblem{lack: lack, why: why, fixes: fixes}
 }
 
 const installDriver = "install or restart the vendor's DRA driver on nodes that have the hardware"

@@ -53,7 +53,7 @@ func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
 }
 
 func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
-	c, q := c.ask(pods)
+	c, q := c.newQuery(pods)
 	e := Estimate{Verdict: c.verdict(q), NotCounted: c.notCounted(pods, q), hasUnreadClaims: c.hasUnreadClaims}
 	if e.Verdict != DoesNotFit {
 		return e
@@ -64,7 +64,7 @@ func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 			return e
 		}
 	}
-	short := slices.DeleteFunc(q.byPool(), func(pool fitQuery) bool { return pool.answer() != DoesNotFit })
+	short := slices.DeleteFunc(q.byPool(), func(pool fitQuery) bool { return pool.evaluate() != DoesNotFit })
 	if len(short) == 0 {
 		short = []fitQuery{q}
 	}
@@ -101,7 +101,7 @@ func (c *Cluster) MayHaveRoom(pods []*corev1.Pod) bool {
 func (c *Cluster) WithinLimits(pods []*corev1.Pod) bool { return c.Limits.FirstExceeded(pods) == nil }
 
 func (c *Cluster) verdictFor(pods []*corev1.Pod) Verdict {
-	c, q := c.ask(pods)
+	c, q := c.newQuery(pods)
 	return c.verdict(q)
 }
 
@@ -109,7 +109,7 @@ func (c *Cluster) verdict(q fitQuery) Verdict {
 	if len(q.shapes) == 0 {
 		return Fits
 	}
-	verdict := q.answer()
+	verdict := q.evaluate()
 	if verdict == Fits && c.isPartial() {
 		return Unknown
 	}
@@ -118,7 +118,7 @@ func (c *Cluster) verdict(q fitQuery) Verdict {
 
 // newQuery builds the fitQuery that checks whether the Pods fit. Evaluate the query against the returned cluster, which
 // also counts the DRA devices that the Pods can get.
-func (c *Cluster) ask(pods []*corev1.Pod) (*Cluster, fitQuery) {
+func (c *Cluster) newQuery(pods []*corev1.Pod) (*Cluster, fitQuery) {
 	var q fitQuery
 	sharedClaims := sets.New[types.NamespacedName]()
 	for _, pod := range pods {
@@ -197,7 +197,7 @@ func (c *Cluster) mayPreempt(q fitQuery, pods []*corev1.Pod) bool {
 	if !slices.ContainsFunc(pods, mayPreemptForDevices) {
 		after.keepDevicesHeld(c)
 	}
-	return q.on(after).answer() != DoesNotFit
+	return q.on(after).evaluate() != DoesNotFit
 }
 
 // mayPreemptForDevices reports whether other Pods might be evicted to free DRA devices for a Pod. The default scheduler preempts

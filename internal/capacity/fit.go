@@ -76,12 +76,12 @@ type Fit struct {
 // trackedLimit is a quota or queue that the Pods of a Fit count against.
 type trackedLimit struct {
 	Excess
-	shares map[*corev1.Pod]podContribution
+	contributions map[*corev1.Pod]podContribution
 }
 
 // NewFit returns a Fit for Pods that are not on the cluster's nodes yet.
 func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
-	c, q := c.ask(pods)
+	c, q := c.newQuery(pods)
 	f := &Fit{shapes: q.shapes, isPartial: c.isPartial(), cluster: c, released: c.released.Clone(), indexOf: make(map[string]int, len(c.Nodes))}
 	requested := Amounts{}
 	for _, sh := range f.shapes {
@@ -97,9 +97,9 @@ func (c *Cluster) NewFit(pods []*corev1.Pod) *Fit {
 	}
 	for _, l := range c.Limits.all {
 		if l.appliesTo(pods) {
-			shares := make(map[*corev1.Pod]podContribution, len(l.uses()))
-			e := l.count(pods, c.Limits.gone, func(pod *corev1.Pod, s podContribution) { shares[pod] = s })
-			f.limits = append(f.limits, trackedLimit{e, shares})
+			contributions := make(map[*corev1.Pod]podContribution, len(l.uses()))
+			e := l.count(pods, c.Limits.gone, func(pod *corev1.Pod, s podContribution) { contributions[pod] = s })
+			f.limits = append(f.limits, trackedLimit{e, contributions})
 		}
 	}
 	return f
@@ -137,7 +137,7 @@ func (f *Fit) release(p *Footprint, sign int) {
 	for i := range f.limits {
 		l := &f.limits[i]
 		for _, pod := range p.pods {
-			s := l.shares[pod]
+			s := l.contributions[pod]
 			l.Used, l.Needed = l.Used-int64(sign)*s.used, l.Needed+int64(sign)*s.alreadyHeld
 		}
 	}
@@ -211,7 +211,7 @@ func (f *Fit) search() Verdict {
 			}
 		}
 	}
-	return q.answer()
+	return q.evaluate()
 }
 
 // Fits reports whether the Pods fit on the nodes and within their quotas and queues.
@@ -238,7 +238,7 @@ func (f *Fit) Fits() bool {
 // NodesFor returns the names of the nodes on which at least one of the Pods fits, regardless of quotas and queues.
 func (c *Cluster) NodesFor(pods []*corev1.Pod) sets.Set[string] {
 	nodes := sets.New[string]()
-	_, q := c.ask(pods)
+	_, q := c.newQuery(pods)
 	for i := range c.Nodes {
 		if q.hasSlotOn(i) {
 			nodes.Insert(c.Nodes[i].Name)

@@ -33,7 +33,7 @@ func UnhealthyDevices(resources *DRA, node *corev1.Node, pod *corev1.Pod) (sente
 		}
 	}
 	for _, result := range resources.allocationsOf(pod) {
-		sentences = append(sentences, resources.faultsOfAllocation(result, node.Name, pod.Name)...)
+		sentences = append(sentences, resources.allocationFailures(result, node.Name, pod.Name)...)
 	}
 	return sentences
 }
@@ -65,7 +65,7 @@ func (d *DRA) allocationsOf(pod *corev1.Pod) (results []resourcev1.DeviceRequest
 
 // allocationFailures describes the failures of an allocated device and of the driver's other devices on the node. A DRA
 // driver reports a failed device by tainting it, or by withdrawing it from the ResourceSlice.
-func (d *DRA) faultsOfAllocation(result resourcev1.DeviceRequestAllocationResult, node, pod string) (sentences []string) {
+func (d *DRA) allocationFailures(result resourcev1.DeviceRequestAllocationResult, node, pod string) (sentences []string) {
 	if d.Catalog.Device(dra.ID{Driver: result.Driver, Pool: result.Pool, Name: result.Device}) == nil {
 		sentences = append(sentences, fmt.Sprintf("the DRA driver %s no longer offers device %s of Pod %s", result.Driver, result.Device, pod))
 	}

@@ -80,7 +80,7 @@ type limit struct {
 	takes func(*corev1.Pod) int64
 	// ignoresReservations reports whether a Pod can use queue capacity that is reserved for other gangs but not yet in
 	// use. It is nil for a quota.
-	passesReservations func(*corev1.Pod) bool
+	ignoresReservations func(*corev1.Pod) bool
 	// uses returns the current usage of the limit. The result is computed on the first call, because a query involves
 	// only a few of the quotas in a large cluster.
 	uses func() []limitUse
@@ -203,7 +203,7 @@ func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(
 		if amount := l.takes(pod); amount > 0 {
 			asked[identityOf(pod)] = amount
 			e.Needed = min(e.Needed+amount, maxAmount)
-			heedsReservations = heedsReservations || l.passesReservations != nil && !l.passesReservations(pod)
+			heedsReservations = heedsReservations || l.ignoresReservations != nil && !l.ignoresReservations(pod)
 		}
 	}
 	if e.Needed == 0 {

@@ -112,7 +112,7 @@ func useLimit(resource corev1.ResourceName) string {
 
 // fixesForMissingDevice returns the suggested fixes for a device that no node offers. request describes what one Pod
 // requests.
-func (g gpuNodes) waysToGet(request string) []string {
+func (g gpuNodes) fixesForMissingDevice(request string) []string {
 	const startPlugin = "start the device plugin on "
 	addNodes := "add nodes with " + request
 	switch {
@@ -137,10 +137,10 @@ func (c *Cluster) withPluginNodes(p *claimProblem, requests Amounts) *claimProbl
 		for _, name := range slices.Sorted(maps.Keys(c.Nodes[i].Allocatable)) {
 			if driver := dra.DriverFor(name); driver != "" && requests[name] == 0 && (p.driver == "" || p.driver == driver) {
 				corrected := *p
-				corrected.ways = slices.Concat([]string{
+				corrected.fixes = slices.Concat([]string{
 					useLimit(name),
-					p.ways[0] + ", but not on a node that runs the device plugin",
-				}, p.ways[1:])
+					p.fixes[0] + ", but not on a node that runs the device plugin",
+				}, p.fixes[1:])
 				return &corrected
 			}
 		}

@@ -176,31 +176,31 @@ func (s Shortage) barriers() string {
 
 // transientTaint matches the taints of a node that is unhealthy, still starting, or about to be removed. A model that
 // tolerated these taints would be evicted, or would not start.
-var passingTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.io/|karpenter\.sh/|ToBeDeletedByClusterAutoscaler)|/agent-not-ready`)
+var transientTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.io/|karpenter\.sh/|ToBeDeletedByClusterAutoscaler)|/agent-not-ready`)
 
 // IsTransientTaint reports whether a taint marks a node that is unhealthy, still starting, or about to be removed.
-func IsTransientTaint(taint string) bool { return passingTaint.MatchString(taint) }
+func IsTransientTaint(taint string) bool { return transientTaint.MatchString(taint) }
 
 // Ways returns the suggested fixes, worded for a user in the given namespace. Each fix resolves the shortage on its
 // own.
-func (s Shortage) Ways(namespace string) []string { return s.ways(namespace, nil) }
+func (s Shortage) Ways(namespace string) []string { return s.fixes(namespace, nil) }
 
-func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
+func (s Shortage) fixes(namespace string, scalers ScalerLookup) []string {
 	if s.problem != nil {
-		return s.problem.ways
+		return s.problem.fixes
 	}
-	var ways []string
+	var fixes []string
 	// If the nodes are merely full, switching between a device plugin and DRA is a poor fix. It would also strand a
 	// model whose volume is on one of those nodes.
 	if s.Cause <= TooFewNodes {
-		ways = s.gpuNodes.fixes(s.Resource)
+		fixes = s.gpuNodes.fixes(s.Resource)
 	}
 	for _, b := range s.Lift {
 		if IsTransientTaint(b.Taint) {
-			ways = append(ways, "wait until the nodes no longer have the taint "+b.Taint)
+			fixes = append(fixes, "wait until the nodes no longer have the taint "+b.Taint)
 			continue
 		}
-		ways = append(ways, map[BarrierKind]string{
+		fixes = append(fixes, map[BarrierKind]string{
 			Unselected: "change the nodeSelector or node affinity",
 			NotReady:   "repair the nodes that are not Ready",
 			Cordoned:   "uncordon the nodes",
@@ -211,26 +211,26 @@ func (s Shortage) ways(namespace string, scalers ScalerLookup) []string {
 	switch {
 	case s.Cause == Releasing:
 	case s.AddNodes > 0:
-		ways = append(ways, fmt.Sprintf("add %s like %s", words.Count(s.AddNodes, "node"), s.Example))
+		fixes = append(fixes, fmt.Sprintf("add %s like %s", words.Count(s.AddNodes, "node"), s.Example))
 	case s.isPinned && s.Cause > TooLarge:
-		ways = append(ways, "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes")
+		fixes = append(fixes, "replace the shared ResourceClaim with a ResourceClaimTemplate so that the Pods can use other nodes")
 	case s.Cause == NoResource && isDevice(s.Resource):
-		ways = append(ways, s.gpuNodes.waysToGet(one)...)
+		fixes = append(fixes, s.gpuNodes.fixesForMissingDevice(one)...)
 	case s.Cause <= TooLarge:
-		ways = append(ways, "add nodes with "+one)
+		fixes = append(fixes, "add nodes with "+one)
 	default:
-		ways = append(ways, "add nodes with "+one+" that the Pods can be scheduled on")
+		fixes = append(fixes, "add nodes with "+one+" that the Pods can be scheduled on")
 	}
 	if s.Spread {
-		ways = append(ways, fmt.Sprintf("spread the model over several Pods with at most %d each", s.Largest))
+		fixes = append(fixes, fmt.Sprintf("spread the model over several Pods with at most %d each", s.Largest))
 	}
 	if len(s.Remove) > 0 {
-		ways = append(ways, removal(s.Remove, namespace, scalers))
+		fixes = append(fixes, removal(s.Remove, namespace, scalers))
 	}
 	if s.Lower > 0 {
-		ways = append(ways, fmt.Sprintf("lower the Pods' %s requests to %s", s.Resource, Format(s.Resource, s.Lower)))
+		fixes = append(fixes, fmt.Sprintf("lower the Pods' %s requests to %s", s.Resource, Format(s.Resource, s.Lower)))
 	}
-	return ways
+	return fixes
 }
 
 func removal(owners []modelinfo.ID, namespace string, scalers ScalerLookup) string {
@@ -240,7 +240,7 @@ func removal(owners []modelinfo.ID, namespace string, scalers ScalerLookup) stri
 		if o.Kind == "pod" || o.Kind == "job" {
 			verb = "stop"
 		}
-		names = append(names, o.SeenFrom(namespace)+scalers.remark(o))
+		names = append(names, o.SeenFrom(namespace)+scalers.scalerNote(o))
 	}
 	if slices.ContainsFunc(owners, func(o modelinfo.ID) bool { return o.Kind == kindClaim }) {
 		verb = "remove"

@@ -25,7 +25,7 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	isDeleted := func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(deleted, func(other *corev1.Pod) bool { return other.Namespace == pod.Namespace && other.Name == pod.Name })
 	}
-	var recreated, rivals []*corev1.Pod
+	var recreated, competitors []*corev1.Pod
 	for _, pod := range m.Pods {
 		unscheduled := *pod
 		unscheduled.Spec.NodeName = ""
@@ -34,25 +34,25 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 	after := c.Without(isDeleted)
 	for i := range all {
 		if pod := &all[i]; IsWaiting(pod) && !isDeleted(pod) && c.competes(pod, m.Pods) && after.WithinLimits([]*corev1.Pod{pod}) {
-			rivals = append(rivals, pod)
+			competitors = append(competitors, pod)
 		}
 	}
 	// A volume or an affinity may restrict the Pods to their current nodes. If the estimate ignores such a constraint,
 	// no competing Pod may be able to take those nodes.
-	if counted, q := after.ask(recreated); len(counted.notCounted(recreated, q)) > 0 && after.couldTakeNodesOf(m.Pods, rivals) {
+	if counted, q := after.newQuery(recreated); len(counted.notCounted(recreated, q)) > 0 && after.couldTakeNodesOf(m.Pods, competitors) {
 		return false
 	}
-	rivals = slices.DeleteFunc(rivals, func(pod *corev1.Pod) bool { return after.verdictFor([]*corev1.Pod{pod}) == DoesNotFit })
+	competitors = slices.DeleteFunc(competitors, func(pod *corev1.Pod) bool { return after.verdictFor([]*corev1.Pod{pod}) == DoesNotFit })
 	after.Nodes = slices.DeleteFunc(after.Nodes, func(n Node) bool { return n.Name == m.From || !n.IsUsable() })
-	after.placeInTheWay(rivals, recreated)
-	return after.HasRoom(recreated) && after.Limits.haveRoomBeside(recreated, rivals)
+	after.placeCompetitors(competitors, recreated)
+	return after.HasRoom(recreated) && after.Limits.allowTogether(recreated, competitors)
 }
 
 // FitsAfter reports whether pods still fit on the nodes if the competing Pods are scheduled first, on the nodes that
 // pods could use. It ignores quotas and queues.
-func FitsAfter(c *Cluster, rivals, pods []*corev1.Pod) bool {
+func FitsAfter(c *Cluster, competitors, pods []*corev1.Pod) bool {
 	after := c.OnNodes(func(string) bool { return true })
-	after.placeInTheWay(rivals, pods)
+	after.placeCompetitors(competitors, pods)
 	return after.HasRoom(pods)
 }
 
@@ -81,25 +81,25 @@ func (c *Cluster) competes(pod *corev1.Pod, others []*corev1.Pod) bool {
 }
 
 // couldTakeNodesOf reports whether any of the competitors might fit on a node to which one of pods is assigned.
-func (c *Cluster) couldTakeNodesOf(pods, rivals []*corev1.Pod) bool {
+func (c *Cluster) couldTakeNodesOf(pods, competitors []*corev1.Pod) bool {
 	own := c.OnNodes(func(name string) bool {
 		return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == name })
 	})
-	return slices.ContainsFunc(rivals, func(pod *corev1.Pod) bool { return own.verdictFor([]*corev1.Pod{pod}) != DoesNotFit })
+	return slices.ContainsFunc(competitors, func(pod *corev1.Pod) bool { return own.verdictFor([]*corev1.Pod{pod}) != DoesNotFit })
 }
 
 // placeCompetitors simulates the worst case of scheduling: it assigns each competitor to a node that one of pods could
 // use, if the competitor fits there.
-func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
-	c.promised = map[string][]*dra.Device{}
-	for _, pod := range rivals {
-		contested, q := c.ask(pods)
-		_, rival := c.ask([]*corev1.Pod{pod})
+func (c *Cluster) placeCompetitors(competitors, pods []*corev1.Pod) {
+	c.assumed = map[string][]*dra.Device{}
+	for _, pod := range competitors {
+		contested, q := c.newQuery(pods)
+		_, competitor := c.newQuery([]*corev1.Pod{pod})
 		for i := range c.Nodes {
-			if node := &c.Nodes[i]; rival.hasSlotOn(i) && q.hasSlotOn(i) {
+			if node := &c.Nodes[i]; competitor.hasSlotOn(i) && q.hasSlotOn(i) {
 				node.Free = maps.Clone(node.Free) // The original map is shared with other readers.
-				node.Free.add(rival.shapes[0].requests, -1)
-				c.promise(&rival.shapes[0], node, contested)
+				node.Free.add(competitor.shapes[0].requests, -1)
+				c.assumeDevices(&competitor.shapes[0], node, contested)
 				break
 			}
 		}
@@ -108,8 +108,8 @@ func (c *Cluster) placeInTheWay(rivals, pods []*corev1.Pod) {
 
 // allowTogether reports whether every quota and queue that applies to pods has enough left for both pods and their
 // competitors.
-func (l Limits) haveRoomBeside(pods, rivals []*corev1.Pod) bool {
+func (l Limits) allowTogether(pods, competitors []*corev1.Pod) bool {
 	return !slices.ContainsFunc(l.all, func(one limit) bool {
-		return one.appliesTo(pods) && one.count(slices.Concat(pods, rivals), l.gone, nil).IsOver()
+		return one.appliesTo(pods) && one.count(slices.Concat(pods, competitors), l.gone, nil).IsOver()
 	})
 }

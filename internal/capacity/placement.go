@@ -52,9 +52,9 @@ const maxSteps = 100_000
 // evaluate searches for an assignment of all Pods to nodes. The search is exhaustive up to maxSteps, because a
 // scheduler may find a placement that a greedy search misses: on nodes with 4 and 3 free GPUs, Pods with 3, 2 and 2
 // GPUs fit only if the largest Pod gets the smaller node.
-func (q fitQuery) answer() Verdict {
+func (q fitQuery) evaluate() Verdict {
 	if len(q.shapes) == 1 {
-		return q.answerForOneShape()
+		return q.evaluateOneShape()
 	}
 	s := placementSearch{shapes: q.shapes, failed: map[string]int{}}
 	for node, free := range q.free {
@@ -81,7 +81,7 @@ func (q fitQuery) answer() Verdict {
 
 // evaluateOneShape evaluates a query whose Pods are all identical. Counting how many fit on each node is enough,
 // because the Pods are interchangeable.
-func (q fitQuery) answerForOneShape() Verdict {
+func (q fitQuery) evaluateOneShape() Verdict {
 	left := q.shapes[0].count
 	for node := 0; node < len(q.free) && left > 0; node++ {
 		left -= q.shapes[0].slotsOn(node, q.free[node])
@@ -98,7 +98,7 @@ func (sh podShape) slotsOn(node int, free Amounts) int {
 	if sh.barriers[node] != (Barrier{}) {
 		return 0
 	}
-	return min(sh.count, free.holds(sh.requestsOn(node)))
+	return min(sh.count, free.countFits(sh.requestsOn(node)))
 }
 
 // hasSlotOn reports whether at least one of the query's Pods fits on the node with the given index.
@@ -187,7 +187,7 @@ func (s *placementSearch) fill(node, shape int) bool {
 		return s.placeFrom(node + 1)
 	}
 	free, requests := s.nodes[node].free, s.shapes[shape].requestsOn(s.nodes[node].index)
-	most := min(s.left[shape], s.nodes[node].slots[shape], free.holds(requests))
+	most := min(s.left[shape], s.nodes[node].slots[shape], free.countFits(requests))
 	fewest := 0
 	if shape == len(s.shapes)-1 {
 		fewest = most // No other Pod could use what the last shape leaves free.

@@ -73,7 +73,7 @@ func (r *Rules) queueLimits(pods []corev1.Pod) (limits []limit) {
 				}
 				return Requests(r.afterAdmission(pod))[resource]
 			}
-			l.passesReservations = func(pod *corev1.Pod) bool { return gangs[gangName(pod)].IsAdmitted }
+			l.ignoresReservations = func(pod *corev1.Pod) bool { return gangs[gangName(pod)].IsAdmitted }
 			l.uses = sync.OnceValue(func() []limitUse { return r.usesOfQueue(l, queue, pods) })
 			limits = append(limits, l)
 		}

@@ -42,11 +42,11 @@ func (c *Cluster) remedies(q fitQuery, s Shortage, self modelinfo.ID) Remedies {
 		r.Remove = c.ownersToRemove(q, s.Resource, s.matching, self)
 	}
 	for _, barrier := range sortedBarriers(s.Barriers) {
-		if c.lifting(q, barrier).answer() == Fits {
+		if c.lifting(q, barrier).evaluate() == Fits {
 			r.Lift = append(r.Lift, barrier)
 		}
 	}
-	r.Spread = s.Cause == TooLarge && IsGPU(s.Resource) && s.Largest > 0 && q.spreading(s.Resource, s.Largest).answer() == Fits
+	r.Spread = s.Cause == TooLarge && IsGPU(s.Resource) && s.Largest > 0 && q.spreading(s.Resource, s.Largest).evaluate() == Fits
 	// A model's size determines its number of GPUs, but other requests are often higher than necessary.
 	if !isDevice(s.Resource) && s.Resource != corev1.ResourcePods {
 		r.Lower = q.largestRequestThatFits(s.Resource, s.NeededByOne)
@@ -104,7 +104,7 @@ func (c *Cluster) nodesToAdd(q fitQuery, matching []int) (count int, example str
 		pods += sh.count
 	}
 	fresh := c.newCopy(best)
-	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(fresh, best, n).answer() == Fits })
+	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(fresh, best, n).evaluate() == Fits })
 	if count > pods {
 		return 0, ""
 	}
@@ -161,19 +161,19 @@ func (c *Cluster) ownersToRemove(q fitQuery, resource corev1.ResourceName, match
 		c.holdersOn(&c.Nodes[node], resource, belongsToNode, held)
 		holders = append(holders, largestFirst(held)...)
 	}
-	return fewestOwners(holders, self, func(gone func(*corev1.Pod) bool) bool { return q.on(c.Without(gone)).answer() == Fits })
+	return fewestOwners(holders, self, func(gone func(*corev1.Pod) bool) bool { return q.on(c.Without(gone)).evaluate() == Fits })
 }
 
 // fewestOwners returns a minimal set of holders, other than self, whose removal satisfies fitsWithout. It prefers the
 // holders that come first, and returns nil if it does not find such a set.
-func fewestOwners(holders []Holder, self modelinfo.ID, hasRoomWithout func(gone func(*corev1.Pod) bool) bool) (owners []modelinfo.ID) {
+func fewestOwners(holders []Holder, self modelinfo.ID, fitsWithout func(gone func(*corev1.Pod) bool) bool) (owners []modelinfo.ID) {
 	for _, h := range holders {
 		if len(owners) < maxRemovals && h.Owner != self && !slices.Contains(owners, h.Owner) {
 			owners = append(owners, h.Owner)
 		}
 	}
 	suffice := func(owners []modelinfo.ID) bool {
-		return hasRoomWithout(func(pod *corev1.Pod) bool { return slices.Contains(owners, OwnerOf(pod)) })
+		return fitsWithout(func(pod *corev1.Pod) bool { return slices.Contains(owners, OwnerOf(pod)) })
 	}
 	if !suffice(owners) {
 		return nil
@@ -200,7 +200,7 @@ func (q fitQuery) largestRequestThatFits(resource corev1.ResourceName, now int64
 				sh.requests[resource] = min(sh.requests[resource], int64(n+1)*step)
 			}
 		}
-		return lowered.answer() != Fits
+		return lowered.evaluate() != Fits
 	})
 	return int64(steps) * step
 }

@@ -50,7 +50,7 @@ type ScalerLookup func(modelinfo.ID) map[string]Scaler
 
 // scalerNote returns a parenthetical note that names the fields, such as an autoscaler's minReplicas, that would undo a
 // manual scale-down of owner. It returns "" if there are no such fields.
-func (lookup ScalerLookup) remark(owner modelinfo.ID) string {
+func (lookup ScalerLookup) scalerNote(owner modelinfo.ID) string {
 	if lookup == nil {
 		return ""
 	}

@@ -119,19 +119,19 @@ func (c *Cluster) cause(q fitQuery) (Cause, corev1.ResourceName) {
 	}
 	for _, sh := range q.shapes {
 		sh.count = 1
-		if one := (fitQuery{shapes: []podShape{sh}, free: empty.free}).withoutBarriers(); one.answer() == DoesNotFit {
+		if one := (fitQuery{shapes: []podShape{sh}, free: empty.free}).withoutBarriers(); one.evaluate() == DoesNotFit {
 			return TooLarge, one.lacking()
 		}
 	}
-	if empty.answer() == DoesNotFit {
+	if empty.evaluate() == DoesNotFit {
 		lacking := empty.lacking()
 		matching, _ := c.matching(q, lacking)
-		if len(matching) == 0 || q.withoutBarriers().answer() == Fits {
+		if len(matching) == 0 || q.withoutBarriers().evaluate() == Fits {
 			return Excluded, lacking
 		}
 		return TooFewNodes, lacking
 	}
-	if q.on(c.Without(isTerminating)).answer() == Fits {
+	if q.on(c.Without(isTerminating)).evaluate() == Fits {
 		return Releasing, q.lacking()
 	}
 	return Held, q.lacking()
@@ -143,7 +143,7 @@ func (c *Cluster) cause(q fitQuery) (Cause, corev1.ResourceName) {
 func (q fitQuery) lacking() corev1.ResourceName {
 	names := q.resources()
 	for i, name := range names {
-		if q.countingOnly(names[:i+1]).answer() == DoesNotFit {
+		if q.countingOnly(names[:i+1]).evaluate() == DoesNotFit {
 			return name
 		}
 	}
@@ -157,7 +157,7 @@ func (c *Cluster) largestWithScarcer(q fitQuery, resource corev1.ResourceName) (
 	scarcer := q.countingOnly(names[:slices.Index(names, resource)])
 	for i, sh := range q.shapes {
 		for _, node := range c.Nodes {
-			if offered := node.Allocatable[resource]; offered < sh.requests[resource] && node.Allocatable.holds(scarcer.shapes[i].requests) > 0 {
+			if offered := node.Allocatable[resource]; offered < sh.requests[resource] && node.Allocatable.countFits(scarcer.shapes[i].requests) > 0 {
 				largest = max(largest, offered)
 			}
 		}
@@ -173,7 +173,7 @@ func (c *Cluster) matching(q fitQuery, resource corev1.ResourceName) (nodes []in
 		var barrier Barrier
 		matches := false
 		for _, sh := range q.shapes {
-			if sh.requests[resource] > 0 && c.Nodes[i].Allocatable.holds(sh.requestsOn(i)) > 0 {
+			if sh.requests[resource] > 0 && c.Nodes[i].Allocatable.countFits(sh.requestsOn(i)) > 0 {
 				barrier, matches = cmp.Or(barrier, sh.barriers[i]), matches || sh.barriers[i] == Barrier{}
 			}
 		}

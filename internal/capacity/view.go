@@ -79,7 +79,7 @@ func (v View) Explain(pods []*corev1.Pod) Account {
 		return a
 	}
 	a.HasRoom, a.Lack, a.Exceeded = false, cmp.Or(a.Lack, limits.Lack), limits.Exceeded
-	a.Why, a.Ways = slices.Concat(limits.Why, a.Why), waysPastBoth(a.Ways, limits.Ways)
+	a.Why, a.Ways = slices.Concat(limits.Why, a.Why), combineFixes(a.Ways, limits.Ways)
 	return a
 }
 
@@ -90,15 +90,15 @@ func (v View) ExplainLimits(pods []*corev1.Pod) Account {
 
 // combineFixes merges the fixes for a node shortage with the fixes for exceeded quotas and queues. If both exist, it
 // appends the first fix in limits to each fix that only helps with the nodes.
-func waysPastBoth(nodes, limits []string) (both []string) {
+func combineFixes(nodes, limits []string) (both []string) {
 	if len(nodes) == 0 || len(limits) == 0 {
 		return slices.Concat(nodes, limits)
 	}
-	for _, way := range nodes {
-		if !slices.Contains(limits, way) {
-			way += " and " + limits[0]
+	for _, fix := range nodes {
+		if !slices.Contains(limits, fix) {
+			fix += " and " + limits[0]
 		}
-		both = append(both, way)
+		both = append(both, fix)
 	}
 	return both
 }
@@ -106,7 +106,7 @@ func waysPastBoth(nodes, limits []string) (both []string) {
 func (v View) explainNodes(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
 		if problem := v.DRA.problemOf(pods); problem != nil {
-			return Account{Lack: problem.lack, LacksNodes: true, Why: []string{problem.why}, Ways: problem.ways}
+			return Account{Lack: problem.lack, LacksNodes: true, Why: []string{problem.why}, Ways: problem.fixes}
 		}
 		why := append(v.holders(pods), "you do not have permission to list nodes, so the free capacity is unknown")
 		return Account{Why: append(why, describeUncounted(v.Limits.notCounted(pods))...)}
@@ -115,14 +115,14 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 	a := Account{HasRoom: e.Verdict == Fits, LacksNodes: len(e.Shortages) > 0}
 	for i, s := range e.Shortages {
 		a.Why = append(a.Why, s.Why(namespace)...)
-		ways := s.ways(namespace, v.HolderScalers)
+		fixes := s.fixes(namespace, v.HolderScalers)
 		switch {
 		case i == 0:
-			a.Lack, a.Ways = s.Lack(), ways
+			a.Lack, a.Ways = s.Lack(), fixes
 		case len(a.Ways) == 0:
-			a.Ways = ways
-		case len(ways) > 0:
-			a.Ways = []string{a.Ways[0] + " and " + ways[0]}
+			a.Ways = fixes
+		case len(fixes) > 0:
+			a.Ways = []string{a.Ways[0] + " and " + fixes[0]}
 		}
 	}
 	if v.Cluster.IsPartial && len(e.Shortages) == 0 {
@@ -170,4 +170,4 @@ func (v View) holders(pods []*corev1.Pod) []string {
 }
 
 // Advice joins alternative fixes into one sentence.
-func Advice(ways []string) string { return strings.Join(ways, ", or ") }
+func Advice(fixes []string) string { return strings.Join(fixes, ", or ") }

@@ -20,7 +20,7 @@ const (
 	// lookupTimeout limits a DNS lookup. In networks where only the HTTP proxy can resolve external names, a name
 	// server often takes a long time to fail. That is the normal case for a name in Proxy.Resolves, so the shorter
 	// listedLookupTimeout applies to those names.
-	lookupTimeout, lookupTimeoutOfListed = 5 * time.Second, 2 * time.Second
+	lookupTimeout, listedLookupTimeout = 5 * time.Second, 2 * time.Second
 )
 
 // lookUp resolves a host name. It is a variable so that tests can replace it.
@@ -68,8 +68,8 @@ type Options struct {
 //
 // A Transport caches its decision for each host, so replace it about once a minute.
 type Transport struct {
-	way    Options
-	direct *http.Transport
+	options Options
+	direct  *http.Transport
 	// proxied sends requests through the HTTP proxy. It is nil if no proxy is configured.
 	proxied *tunnels
 	// isDirect maps each host that has passed the checks to a bool that is true if the host is reached directly.
@@ -78,15 +78,15 @@ type Transport struct {
 
 // NewTransport returns a Transport that copies its connection limits and timeouts from template.
 func NewTransport(w Options, template *http.Transport) *Transport {
-	t := &Transport{way: w, direct: template.Clone()}
+	t := &Transport{options: w, direct: template.Clone()}
 	t.direct.DialContext = func(ctx context.Context, _, address string) (net.Conn, error) {
 		return w.Dial(ctx, address, w.Guard.Control)
 	}
 	// No proxy intercepts TLS on a direct connection, so the company's CAs are not added to the CAs that the user
 	// specified.
-	t.direct.TLSClientConfig = trusting(w.Authorities, "")
+	t.direct.TLSClientConfig = newTLSConfig(w.Authorities, "")
 	if w.Authorities == "" {
-		t.direct.TLSClientConfig = trusting("", w.Proxy.Authorities)
+		t.direct.TLSClientConfig = newTLSConfig("", w.Proxy.Authorities)
 	}
 	if w.Proxy.URL != "" {
 		t.proxied = newTunnels(w, template)
@@ -96,7 +96,7 @@ func NewTransport(w Options, template *http.Transport) *Transport {
 
 // newTLSConfig returns a TLS configuration that trusts the PEM-encoded CAs in authorities, or the system's CAs if
 // authorities is empty. In both cases, it also trusts the CAs in further.
-func trusting(authorities, further string) *tls.Config {
+func newTLSConfig(authorities, further string) *tls.Config {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if authorities == "" && further == "" {
 		return config
@@ -140,7 +140,7 @@ func (t *Transport) choose(ctx context.Context, host string) (isDirect bool, err
 	if known, found := t.isDirect.Load(host); found {
 		return known.(bool), nil
 	}
-	isDirect, err = t.way.choose(ctx, host)
+	isDirect, err = t.options.choose(ctx, host)
 	// Do not cache the result of an interrupted lookup, which says nothing about the name.
 	if err == nil && ctx.Err() == nil {
 		t.isDirect.Store(host, isDirect)
@@ -148,25 +148,25 @@ func (t *Transport) choose(ctx context.Context, host string) (isDirect bool, err
 	return isDirect, err
 }
 
-func (w *Options) choose(ctx context.Context, host string) (isDirect bool, err error) {
-	if w.Proxy.IsBypassedBy(host, w.Guard) {
+func (o *Options) choose(ctx context.Context, host string) (isDirect bool, err error) {
+	if o.Proxy.IsBypassedBy(host, o.Guard) {
 		return true, nil
 	}
-	addresses, err := w.Proxy.resolve(ctx, host)
+	addresses, err := o.Proxy.resolve(ctx, host)
 	if err != nil {
 		return false, err
 	}
-	if slices.ContainsFunc(addresses, func(a netip.Addr) bool { return w.Proxy.isBypassedAt(a, w.Guard) }) {
+	if slices.ContainsFunc(addresses, func(a netip.Addr) bool { return o.Proxy.isBypassedAt(a, o.Guard) }) {
 		return true, nil
 	}
 	// Check every address, because the HTTP proxy may connect to any of them.
 	for _, a := range addresses {
-		if err := w.Guard.Check(a); err != nil {
+		if err := o.Guard.Check(a); err != nil {
 			return false, err
 		}
 	}
-	if w.Proxy.Problem != "" {
-		return false, &ProxyError{Reason: w.Proxy.Problem, IsRefusal: true, host: host}
+	if o.Proxy.Problem != "" {
+		return false, &ProxyError{Reason: o.Proxy.Problem, IsRefusal: true, host: host}
 	}
 	return false, nil
 }
@@ -184,7 +184,7 @@ func (p Proxy) resolve(ctx context.Context, host string) ([]netip.Addr, error) {
 	}
 	isListed, timeout := inDomains(host, p.Resolves), lookupTimeout
 	if isListed {
-		timeout = lookupTimeoutOfListed
+		timeout = listedLookupTimeout
 	}
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

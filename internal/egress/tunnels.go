@@ -48,13 +48,13 @@ func (e *ProxyError) Error() string {
 // tunnels sends requests through the HTTP proxy, and distinguishes the proxy's failures from the destination servers'
 // failures.
 type tunnels struct {
-	way       Options
+	options   Options
 	transport *http.Transport
 }
 
 func newTunnels(w Options, template *http.Transport) *tunnels {
-	t := &tunnels{way: w, transport: template.Clone()}
-	t.transport.TLSClientConfig = trusting(w.Authorities, w.Proxy.Authorities)
+	t := &tunnels{options: w, transport: template.Clone()}
+	t.transport.TLSClientConfig = newTLSConfig(w.Authorities, w.Proxy.Authorities)
 	proxy, err := w.Proxy.urlWithLogin()
 	if err != nil {
 		t.transport.Proxy = func(*http.Request) (*url.URL, error) { return nil, err }
@@ -79,14 +79,14 @@ func newTunnels(w Options, template *http.Transport) *tunnels {
 // from the Helm chart and not from a user.
 func (t *tunnels) dial(ctx context.Context, proxy *url.URL) (net.Conn, error) {
 	address := net.JoinHostPort(proxy.Hostname(), cmp.Or(proxy.Port(), proxy.Scheme))
-	conn, err := t.way.Dial(ctx, address, nil)
+	conn, err := t.options.Dial(ctx, address, nil)
 	if err == nil && proxy.Scheme == "https" {
 		conn, err = t.encrypt(ctx, conn, proxy.Hostname())
 	}
 	if err != nil {
 		return nil, &ProxyError{
 			Reason: "the HTTP proxy cannot be reached; check that it is running, and check the chart value gateway.httpProxy.url",
-			detail: proxy.Host + ": " + steadyText(err),
+			detail: proxy.Host + ": " + stableErrorText(err),
 		}
 	}
 	return conn, nil
@@ -95,7 +95,7 @@ func (t *tunnels) dial(ctx context.Context, proxy *url.URL) (net.Conn, error) {
 func (t *tunnels) encrypt(ctx context.Context, conn net.Conn, name string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
-	config := trusting("", t.way.Proxy.Authorities)
+	config := newTLSConfig("", t.options.Proxy.Authorities)
 	config.ServerName = name
 	encrypted := tls.Client(conn, config)
 	if err := encrypted.HandshakeContext(ctx); err != nil {
@@ -107,7 +107,7 @@ func (t *tunnels) encrypt(ctx context.Context, conn net.Conn, name string) (net.
 
 // connect opens a CONNECT tunnel to address through the HTTP proxy, for a client that does not use net/http.
 func (t *tunnels) connect(ctx context.Context, address string) (net.Conn, error) {
-	proxy, err := t.way.Proxy.urlWithLogin()
+	proxy, err := t.options.Proxy.urlWithLogin()
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (t *tunnels) connect(ctx context.Context, address string) (net.Conn, error)
 	}
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	request := &http.Request{Method: http.MethodConnect, URL: &url.URL{Opaque: address}, Host: address, Header: http.Header{}}
-	if login := t.way.Proxy.Login; login != "" {
+	if login := t.options.Proxy.Login; login != "" {
 		request.Header.Set("Proxy-Authorization", "Basic "+base64.StdEncoding.EncodeToString([]byte(login)))
 	}
 	var response *http.Response
@@ -139,16 +139,16 @@ func (t *tunnels) connect(ctx context.Context, address string) (net.Conn, error)
 
 type byteByByte struct{ io.Reader }
 
-func (r byteByByte) Read(p []byte) (int, error) { return r.Reader.Read(p[:min(len(p), 1)]) }
+func (b byteByByte) Read(p []byte) (int, error) { return b.Reader.Read(p[:min(len(p), 1)]) }
 
 func (t *tunnels) roundTrip(r *http.Request) (*http.Response, error) {
-	var hasPassed atomic.Bool
+	var isTunnelOpen atomic.Bool
 	response, err := t.transport.RoundTrip(r.WithContext(httptrace.WithClientTrace(r.Context(), &httptrace.ClientTrace{
-		TLSHandshakeStart: func() { hasPassed.Store(true) },
-		GotConn:           func(httptrace.GotConnInfo) { hasPassed.Store(true) },
+		TLSHandshakeStart: func() { isTunnelOpen.Store(true) },
+		GotConn:           func(httptrace.GotConnInfo) { isTunnelOpen.Store(true) },
 	})))
 	if err != nil {
-		return nil, explain(r, err, hasPassed.Load())
+		return nil, explain(r, err, isTunnelOpen.Load())
 	}
 	if isFromProxy(response) {
 		response.Body.Close()
@@ -167,7 +167,7 @@ func isFromProxy(r *http.Response) bool {
 func (t *tunnels) errorFor(status int, host string) error {
 	var reason string
 	switch {
-	case status == http.StatusProxyAuthRequired && t.way.Proxy.Login == "":
+	case status == http.StatusProxyAuthRequired && t.options.Proxy.Login == "":
 		reason = "requires a password (status %d); specify a Secret in the chart value gateway.httpProxy.secret"
 	case status == http.StatusProxyAuthRequired:
 		reason = "rejected the username or password (status %d); correct the Secret in the chart value gateway.httpProxy.secret"
@@ -181,7 +181,7 @@ func (t *tunnels) errorFor(status int, host string) error {
 
 // explain converts err to a *ProxyError if the HTTP proxy caused it, and otherwise returns err unchanged. isTunnelOpen
 // is true if the request got as far as a connection through the proxy.
-func explain(r *http.Request, err error, hasPassed bool) error {
+func explain(r *http.Request, err error, isTunnelOpen bool) error {
 	if ofProxy, ok := errors.AsType[*ProxyError](err); ok {
 		return ofProxy
 	}
@@ -189,7 +189,7 @@ func explain(r *http.Request, err error, hasPassed bool) error {
 		return &ProxyError{IsRefusal: true, IsUnknownCA: true, host: r.URL.Host, Reason: "the certificate received through the HTTP proxy is signed by an unknown CA; " +
 			"add the CA of the proxy or the server to the ConfigMap in the chart value gateway.httpProxy.caConfigMap"}
 	}
-	if hasPassed || errors.Is(context.Cause(r.Context()), context.Canceled) {
+	if isTunnelOpen || errors.Is(context.Cause(r.Context()), context.Canceled) {
 		return err
 	}
 	return &ProxyError{host: r.URL.Host, Reason: "the HTTP proxy did not return a valid response in time; check the chart value gateway.httpProxy.url, " +
@@ -198,7 +198,7 @@ func explain(r *http.Request, err error, hasPassed bool) error {
 
 // stableErrorText returns an error's message without the parts that vary between attempts: local ports, name servers
 // and the time. Every new message would cause a status update.
-func steadyText(err error) string {
+func stableErrorText(err error) string {
 	if _, ok := errors.AsType[*net.DNSError](err); ok {
 		return "the name cannot be resolved"
 	}

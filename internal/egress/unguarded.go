@@ -33,7 +33,7 @@ func NewUnguarded(host string, p Proxy, dial Dial, template *http.Transport) *Un
 }
 
 // TLSConfig returns the TLS configuration to use on a connection that Dial has opened.
-func (u *Unguarded) TLSConfig() *tls.Config { return trusting("", u.proxy.Authorities) }
+func (u *Unguarded) TLSConfig() *tls.Config { return newTLSConfig("", u.proxy.Authorities) }
 
 // Dial opens a connection for a client that does not use RoundTrip. The error is a *ProxyError if the HTTP proxy caused
 // the failure.

@@ -116,10 +116,10 @@ func (e *Engine) commandFor(c *corev1.Container) []string {
 // ones. Therefore, do not use it for a flag whose name begins with the full name of another flag, unless matchesFlag
 // handles that case.
 func (c call) last(names ...string) (_ commandline.Flag, found bool) {
-	return c.arguments.Last(func(written string) bool { return standsFor(written, names) })
+	return c.arguments.Last(func(written string) bool { return matchesFlag(written, names) })
 }
 
-func standsFor(written string, names []string) bool {
+func matchesFlag(written string, names []string) bool {
 	// The part after a dot is a key of a JSON object, and cannot be abbreviated.
 	canBeShort := len(written) > len("--") && strings.HasPrefix(written, "--") && !strings.Contains(written, ".") && written != VLLMDataSizeFlag
 	return slices.ContainsFunc(names, func(name string) bool { return name == written || canBeShort && strings.HasPrefix(name, written) })
@@ -147,7 +147,7 @@ func (c call) number(byDefault int, names ...string) int {
 // turnsOn reports whether a boolean flag is present and is not overridden by a later --no- form of the flag.
 func (c call) turnsOn(names ...string) bool {
 	opposite := oppositeOf(names[0])
-	flag, found := c.arguments.Last(func(written string) bool { return written == opposite || standsFor(written, names) })
+	flag, found := c.arguments.Last(func(written string) bool { return written == opposite || matchesFlag(written, names) })
 	return found && flag.Name != opposite
 }
 

@@ -90,10 +90,10 @@ type Engine struct {
 	ranks        func(call) Ranks
 	reducedRanks func(Ranks) []string
 	// rankProblem implements Replica.RankProblem for this engine.
-	rankFault func(Replica) *RankProblem
+	rankProblem func(Replica) *RankProblem
 	// These functions implement Server.Transport, Server.UnusedRDMA and Server.RankFlagConflict for this engine.
 	transport, unusedRDMA func(*Server) string
-	ranksContradiction    func(*Server) *FlagConflict
+	rankFlagConflict      func(*Server) *FlagConflict
 
 	// These functions provide what the engine's Pod plugin adds: flags, environment variables, the time for in-flight
 	// requests after SIGTERM, and any other changes to the container.

@@ -43,24 +43,24 @@ func (m Model) Worker(role *workloadv1alpha1.Role) *Server {
 
 // RoleContextOf returns the RoleContext for a role's entry Pods, or for its workers.
 func (m Model) RoleContextOf(role *workloadv1alpha1.Role, isWorker bool) RoleContext {
-	place := RoleContext{
+	roleContext := RoleContext{
 		Role: role.Name, Phase: m.Route.PhaseOf(role.Name), IsWorker: isWorker, Pods: 1 + max(0, int(role.WorkerReplicas)),
 		TakesRequests: !isWorker && role.Name == m.Route.requestRole(m.Roles), entry: &role.EntryTemplate,
-		hasNamedPort: m.Route.Port != 0,
+		hasExplicitPort: m.Route.Port != 0,
 	}
-	if place.Phase != "" {
-		place.partner = m.partnerOf(place.Phase)
+	if roleContext.Phase != "" {
+		roleContext.partner = m.partnerOf(roleContext.Phase)
 	}
 	if m.Weights != nil {
-		place.ModelPath = weightsmount.ModelPath(m.Weights, cmp.Or(m.Commit, m.Weights.Revision, "main"))
+		roleContext.ModelPath = weightsmount.ModelPath(m.Weights, cmp.Or(m.Commit, m.Weights.Revision, "main"))
 	}
 	for _, p := range m.Plugins {
 		if p.Name == plugins.PodTweaks && plugins.Applies(p, role.Name, !isWorker) {
 			tweaks, _ := plugins.TweaksOf(p) // The error can be ignored, because only valid plugins modify Pods.
-			place.tweaks = append(place.tweaks, tweaks.Env...)
+			roleContext.tweaks = append(roleContext.tweaks, tweaks.Env...)
 		}
 	}
-	return place
+	return roleContext
 }
 
 // partnerOf returns the entry template of the decode role if own is Prefill, or of the prefill role if own is Decode.

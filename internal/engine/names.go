@@ -150,7 +150,7 @@ var adapterInJSON = regexp.MustCompile(`\b(?:lora_)?name[\\"]*\s*:\s*[\\"]*([^\s
 func (s *Server) Adapters() (names []string, areAll bool) {
 	areAll = true
 	for flag := range s.call.arguments.Flags() {
-		if s.Engine == nil || !standsFor(flag.Name, s.Engine.adapterFlag) {
+		if s.Engine == nil || !matchesFlag(flag.Name, s.Engine.adapterFlag) {
 			continue
 		}
 		values := s.call.arguments.List(flag)

@@ -57,7 +57,7 @@ func (s *Server) usesRDMA() bool {
 
 // isPrivilegedOnHostNetwork reports whether the server runs privileged on the host network. It can then use its node's
 // devices, but the Pod does not show whether the node has RDMA.
-func (s *Server) hasDevicesOfNode() bool {
+func (s *Server) isPrivilegedOnHostNetwork() bool {
 	security := s.Container().SecurityContext
 	return s.template.Spec.HostNetwork && security != nil && ptr.Deref(security.Privileged, false)
 }

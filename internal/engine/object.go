@@ -9,18 +9,18 @@ import (
 // vLLM also accepts individual fields, as in --speculative-config.model=NAME. If any field is given that way, the
 // flag's JSON form is ignored.
 func (s *Server) Object(names ...string) (object map[string]any) {
-	members := map[string]any{}
+	fields := map[string]any{}
 	for flag := range s.call.arguments.Flags() {
-		name, key, isMember := strings.Cut(flag.Name, ".")
-		if !isMember || !standsFor(name, names) {
+		name, key, isField := strings.Cut(flag.Name, ".")
+		if !isField || !matchesFlag(name, names) {
 			continue
 		}
 		var value any = flag.Value
 		_ = json.Unmarshal([]byte(flag.Value), &value) // A value that is not JSON stays a string.
-		members[strings.ReplaceAll(key, "-", "_")] = value
+		fields[strings.ReplaceAll(key, "-", "_")] = value
 	}
-	if len(members) > 0 {
-		return members
+	if len(fields) > 0 {
+		return fields
 	}
 	whole, _ := s.Value(names...)
 	_ = json.Unmarshal([]byte(whole), &object) // After an error, the object stays nil.

@@ -80,7 +80,7 @@ func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 	if i := slices.IndexFunc(ofNewest, hasNumber(wanted)); i >= 0 && len(own) == len(ofNewest) {
 		return own[i].ContainerPort // The edit changed only the port numbers.
 	}
-	if len(own) == 0 && newest.hasNamedPort && s.isStartedLike(newest) {
+	if len(own) == 0 && newest.hasExplicitPort && s.isStartedLike(newest) {
 		return wanted // The edit only declared the port that the route already used.
 	}
 	return cmp.Or(s.firstPort(), podmeta.DefaultPort)

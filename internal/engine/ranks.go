@@ -126,8 +126,8 @@ type FlagConflict struct {
 
 // RankFlagConflict returns the first conflict among the data parallelism flags, or nil.
 func (s *Server) RankFlagConflict() *FlagConflict {
-	if s.call.form == hidden || s.call.hasBranches() || s.Engine.ranksContradiction == nil {
+	if s.call.form == hidden || s.call.hasBranches() || s.Engine.rankFlagConflict == nil {
 		return nil
 	}
-	return s.Engine.ranksContradiction(s)
+	return s.Engine.rankFlagConflict(s)
 }

@@ -45,11 +45,11 @@ func (r Replica) RankProblem() *RankProblem {
 	entry := r.Servers[0]
 	for _, s := range r.Servers {
 		hasCondition := s.IsInScript() && r.Pods > 1 && slices.ContainsFunc(slices.Concat(s.Container().Command, s.Container().Args), condition.MatchString)
-		if s.call.form == hidden || s.call.hasBranches() || hasCondition || s.Engine != entry.Engine || s.Engine.rankFault == nil || s.sharesPodWithEngine() {
+		if s.call.form == hidden || s.call.hasBranches() || hasCondition || s.Engine != entry.Engine || s.Engine.rankProblem == nil || s.sharesPodWithEngine() {
 			return nil
 		}
 	}
-	return entry.Engine.rankFault(r)
+	return entry.Engine.rankProblem(r)
 }
 
 func (s *Server) sharesPodWithEngine() bool {
@@ -77,7 +77,7 @@ func (c call) lastInteger(names ...string) (_ commandline.Flag, found bool) {
 	isJoined := func(word string) bool {
 		return len(word) > letterFlag && slices.Contains(names, word[:letterFlag]) && strings.Trim(word[letterFlag:], "0123456789") == ""
 	}
-	flag, found := c.arguments.Last(func(written string) bool { return standsFor(written, names) || isJoined(written) })
+	flag, found := c.arguments.Last(func(written string) bool { return matchesFlag(written, names) || isJoined(written) })
 	if found && isJoined(flag.Name) {
 		flag.Value = flag.Name[letterFlag:]
 	}
@@ -120,7 +120,7 @@ func wrongRank(flag string, got, want, pod int) string {
 
 // nodeProblem checks the flags that set the number of nodes and the node rank. The entry Pod must be node 0, because
 // requests and the other nodes connect to it.
-func (r Replica) nodeFault() *RankProblem {
+func (r Replica) nodeProblem() *RankProblem {
 	e := r.Servers[0].Engine
 	meansToJoin := r.Pods > 1 && (r.has(e.joinFlag...) || r.has(headlessFlag))
 	if !meansToJoin && !r.has(e.NodesFlag...) && !r.has(e.RankFlag...) {
@@ -145,11 +145,11 @@ func (r Replica) nodeFault() *RankProblem {
 }
 
 // sizeProblem checks that all Pods have the same parallel sizes, and that the ranks divide evenly among the nodes.
-func (r Replica) sizeFault(nodes int) *RankProblem {
+func (r Replica) sizeProblem(nodes int) *RankProblem {
 	entry := r.Servers[0]
 	_, sizeFlags := entry.Engine.layout(entry.call)
-	if fault := r.differingSize(sizeFlags...); fault != nil {
-		return fault
+	if problem := r.differingSize(sizeFlags...); problem != nil {
+		return problem
 	}
 	if ranks, isExact := entry.Layout().Sizes.Product(); isExact && entry.ShowsAllFlags() && nodes > 1 && ranks%nodes != 0 {
 		return &RankProblem{

@@ -45,7 +45,7 @@ func OtherRepositories(command commandline.Command) []string {
 
 // AdapterRepositories returns the Hugging Face Hub repositories of the LoRA adapters in the server's arguments.
 func (s *Server) AdapterRepositories() []string {
-	return repositoriesIn(s.call.arguments, func(flag string) bool { return s.Engine != nil && standsFor(flag, s.Engine.adapterFlag) })
+	return repositoriesIn(s.call.arguments, func(flag string) bool { return s.Engine != nil && matchesFlag(flag, s.Engine.adapterFlag) })
 }
 
 // Tokenizer returns the repository or directory, and its revision, that the flags specify in place of the model's own

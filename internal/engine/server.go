@@ -52,7 +52,7 @@ type RoleContext struct {
 	partner *workloadv1alpha1.PodTemplateSpec
 	// hasExplicitPort is true if the model's gatewayRef sets a port. Otherwise, the route uses the ports that the Pods
 	// declare.
-	hasNamedPort bool
+	hasExplicitPort bool
 	// tweaks holds the environment variables that the PodTweaks plugin adds to each container.
 	tweaks []corev1.EnvVar
 }
@@ -63,9 +63,9 @@ func Read(pod *corev1.PodSpec) *Server {
 	return read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, RoleContext{})
 }
 
-func read(template *workloadv1alpha1.PodTemplateSpec, place RoleContext) *Server {
-	s := &Server{Index: likeliestContainer(template.Spec.Containers), RoleContext: place, template: template}
-	c := s.started()
+func read(template *workloadv1alpha1.PodTemplateSpec, roleContext RoleContext) *Server {
+	s := &Server{Index: likeliestContainer(template.Spec.Containers), RoleContext: roleContext, template: template}
+	c := s.containerWithEnv()
 	s.Engine = engineOf(&c)
 	s.call = s.Engine.readCall(c, false)
 	return s
@@ -73,9 +73,9 @@ func read(template *workloadv1alpha1.PodTemplateSpec, place RoleContext) *Server
 
 // Read returns the Server in the container at the given index of a template, for use by the engine's Pod plugin. A
 // container without a command is read as if it had the command that the plugin will set.
-func (e *Engine) Read(template *workloadv1alpha1.PodTemplateSpec, index int, place RoleContext) *Server {
-	s := &Server{Engine: e, Index: index, RoleContext: place, template: template}
-	s.call = e.readCall(s.started(), true)
+func (e *Engine) Read(template *workloadv1alpha1.PodTemplateSpec, index int, roleContext RoleContext) *Server {
+	s := &Server{Engine: e, Index: index, RoleContext: roleContext, template: template}
+	s.call = e.readCall(s.containerWithEnv(), true)
 	return s
 }
 
@@ -90,7 +90,7 @@ func (s *Server) Behind(entry *Server) *Server {
 
 // containerWithEnv returns a copy of the server's container that includes the environment variables that Gangway adds
 // to all of the template's Pods, because the arguments can refer to them.
-func (s *Server) started() corev1.Container {
+func (s *Server) containerWithEnv() corev1.Container {
 	var known []corev1.EnvVar
 	if s.Pods > 0 {
 		known = append(known, corev1.EnvVar{Name: podmeta.EnvGroupSize, Value: strconv.Itoa(s.Pods)})

@@ -48,10 +48,10 @@ var SGLang = &Engine{
 	settings:   sglangSettings,
 	variables:  sglangVariables,
 
-	ranks:              sglangRanks,
-	reducedRanks:       func(r Ranks) []string { return []string{sglangAttentionSize[0], strconv.Itoa(r.Count)} },
-	ranksContradiction: sglangRanksContradiction,
-	rankFault:          sglangRankFault,
+	ranks:            sglangRanks,
+	reducedRanks:     func(r Ranks) []string { return []string{sglangAttentionSize[0], strconv.Itoa(r.Count)} },
+	rankFlagConflict: sglangRankFlagConflict,
+	rankProblem:      sglangRankProblem,
 }
 
 // These are SGLang's flags for dividing a model among GPUs.
@@ -87,7 +87,7 @@ func sglangRanks(c call) Ranks {
 	return Ranks{Count: c.number(1, sglangDataSize...) * c.number(1, sglangAttentionSize...)}
 }
 
-func sglangRanksContradiction(s *Server) *FlagConflict {
+func sglangRankFlagConflict(s *Server) *FlagConflict {
 	c := s.call
 	copies, tensor, attention := c.number(1, sglangDataSize...), c.number(1, sglangTensorSize...), c.number(1, sglangAttentionSize...)
 	flag := sglangAttentionSize[0]
@@ -111,16 +111,16 @@ func sglangRanksContradiction(s *Server) *FlagConflict {
 
 // sglangRankProblem checks the node ranks and parallel sizes. It does not check a Pod's data-parallel ranks, because
 // SGLang derives them from the node rank.
-func sglangRankFault(r Replica) *RankProblem {
+func sglangRankProblem(r Replica) *RankProblem {
 	entry := r.Servers[0]
 	nodes, _ := entry.call.integer(1, entry.Engine.NodesFlag...)
-	if fault := r.nodeFault(); fault != nil || nodes <= 1 {
-		return fault
+	if problem := r.nodeProblem(); problem != nil || nodes <= 1 {
+		return problem
 	}
 	if copies := entry.Layout().LocalCopies; copies > 1 {
 		return &RankProblem{Problem: fmt.Sprint(sglangDataSize[0], "=", copies), Fix: SGLangCopiesFix}
 	}
-	return cmp.Or(r.differingSize(sglangDataSize, sglangAttentionSize), r.sizeFault(nodes))
+	return cmp.Or(r.differingSize(sglangDataSize, sglangAttentionSize), r.sizeProblem(nodes))
 }
 
 // SGLangCopiesFix is the advice for a multi-Pod replica that uses SGLang's --dp-size to run copies of the model
@@ -296,7 +296,7 @@ func sglangUnusedRDMA(s *Server) string {
 			return fmt.Sprintf("only this role requests %s: request it in both, or pass %s=%s", resource, TransferBackendFlag, backendMooncakeTCP)
 		}
 	}
-	if s.hasDevicesOfNode() {
+	if s.isPrivilegedOnHostNetwork() {
 		return fmt.Sprintf("it runs privileged on the host network: in both roles, pass %s=%s for InfiniBand or RoCE, or %s otherwise",
 			TransferBackendFlag, backendMooncake, backendMooncakeTCP)
 	}

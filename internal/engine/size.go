@@ -18,7 +18,7 @@ import (
 func (s *Server) Size() demand.Size {
 	containers := slices.Clone(s.template.Spec.Containers)
 	if len(containers) > 0 {
-		containers[s.Index] = s.started()
+		containers[s.Index] = s.containerWithEnv()
 	}
 	return SizeOf(&corev1.PodSpec{Containers: containers})
 }

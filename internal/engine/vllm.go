@@ -54,10 +54,10 @@ var VLLM = &Engine{
 	shutdownSeconds: vllmShutdownSeconds,
 	complete:        completeVLLM,
 
-	ranks:              vllmRanks,
-	reducedRanks:       vllmReducedRanks,
-	ranksContradiction: vllmRanksContradiction,
-	rankFault:          vllmRankFault,
+	ranks:            vllmRanks,
+	reducedRanks:     vllmReducedRanks,
+	rankFlagConflict: vllmRankFlagConflict,
+	rankProblem:      vllmRankProblem,
 }
 
 // These are environment variables that vLLM reads.

@@ -19,7 +19,7 @@ func writtenConnector(s *Server) string {
 	var words []string
 	for flag := range s.Arguments().Flags() {
 		name, _, _ := strings.Cut(flag.Name, ".")
-		if standsFor(name, []string{VLLMConnectorFlag}) {
+		if matchesFlag(name, []string{VLLMConnectorFlag}) {
 			words = append(words, flag.Name, flag.Value)
 		}
 	}
@@ -33,11 +33,11 @@ func connectorSettings(s *Server) []Setting {
 		return nil
 	}
 	if !hasDottedConnector(s) {
-		members := fmt.Sprintf(`"kv_connector":%q,"kv_role":%q`, nixlConnector, role)
+		fields := fmt.Sprintf(`"kv_connector":%q,"kv_role":%q`, nixlConnector, role)
 		if s.usesEFA() {
-			members += `,"kv_connector_extra_config":{"backends":` + backends + `}`
+			fields += `,"kv_connector_extra_config":{"backends":` + backends + `}`
 		}
-		return []Setting{NewSetting(Required, config, "{"+members+"}")}
+		return []Setting{NewSetting(Required, config, "{"+fields+"}")}
 	}
 	// vLLM merges dotted keys with each other, and then ignores the JSON form. The second name of each Setting is the
 	// spelling that Gangway's flag parser produces.

@@ -150,7 +150,7 @@ func (s *Server) LacksLocalSize() bool {
 	return slices.Contains(flags, VLLMMultiPortFlag) || slices.Contains(flags, VLLMHybridFlag) && !s.Has(vllmNodes...)
 }
 
-func vllmRanksContradiction(s *Server) *FlagConflict {
+func vllmRankFlagConflict(s *Server) *FlagConflict {
 	c, r := s.call, s.Ranks()
 	flags, size := vllmPortFlags(c), c.number(1, vllmDataSize...)
 	switch {

@@ -14,7 +14,7 @@ import (
 // and its first rank. The entry Pod waits forever for a missing rank, and exits if a duplicate or unknown rank
 // connects.
 
-func vllmRankFault(r Replica) *RankProblem {
+func vllmRankProblem(r Replica) *RankProblem {
 	entry := r.Servers[0].call
 	if slices.ContainsFunc(r.Servers, func(s *Server) bool { return vllmUsesLauncher(s.call) }) {
 		return nil
@@ -26,20 +26,20 @@ func vllmRankFault(r Replica) *RankProblem {
 		return n != 1
 	})
 	statesRanks := r.has(slices.Concat(vllmLocalSize, vllmStartRank, vllmOwnRank)...) || size > 1 && r.has(vllmDataAddress...)
-	var fault *RankProblem
+	var problem *RankProblem
 	if expectsNodes || !statesRanks || r.Pods == 1 {
-		fault = r.nodeFault()
+		problem = r.nodeProblem()
 	}
-	if fault == nil && (nodes > 1 || statesRanks) {
-		fault = r.sizeFault(nodes)
+	if problem == nil && (nodes > 1 || statesRanks) {
+		problem = r.sizeProblem(nodes)
 	}
 	switch {
-	case fault != nil, !hasSize, size < 1, entry.turnsOn(vllmElasticFlag):
-		return fault
+	case problem != nil, !hasSize, size < 1, entry.turnsOn(vllmElasticFlag):
+		return problem
 	case nodes > 1:
-		return vllmDividedRanksFault(r, size, nodes)
+		return vllmDividedRanksProblem(r, size, nodes)
 	case !expectsNodes && (statesRanks || r.Pods == 1):
-		return vllmStatedRanksFault(r, size)
+		return vllmStatedRanksProblem(r, size)
 	default:
 		return nil
 	}
@@ -59,7 +59,7 @@ func vllmHasOneRank(c call) bool { return slices.ContainsFunc(vllmPortFlags(c), 
 
 // vllmDividedRanksProblem checks that no flag conflicts with an even division of the data-parallel ranks among the
 // nodes.
-func vllmDividedRanksFault(r Replica, size, nodes int) *RankProblem {
+func vllmDividedRanksProblem(r Replica, size, nodes int) *RankProblem {
 	ofSize, each := fmt.Sprint(VLLMDataSizeFlag, "=", size), max(1, size/nodes)
 	if size%nodes != 0 && nodes%size != 0 {
 		return &RankProblem{
@@ -99,7 +99,7 @@ func vllmDropFix(s *Server, flag string) string {
 
 // vllmStatedRanksProblem checks that the ranks that the Pods specify are consecutive, and that their number equals the
 // data-parallel size.
-func vllmStatedRanksFault(r Replica, size int) *RankProblem {
+func vllmStatedRanksProblem(r Replica, size int) *RankProblem {
 	locals, total := make([]int, len(r.Servers)), 0
 	for i, s := range r.Servers {
 		byDefault := size
@@ -114,7 +114,7 @@ func vllmStatedRanksFault(r Replica, size int) *RankProblem {
 	}
 	isComplete := r.isComplete(vllmDataAddress[0], vllmDataAddress[1], vllmJoinFlag)
 	if total > size || isComplete && total < size {
-		return vllmRankCountFault(r, size, total)
+		return vllmRankCountProblem(r, size, total)
 	}
 	next := 0
 	for i, s := range r.Servers {
@@ -139,14 +139,14 @@ func vllmStatedRanksFault(r Replica, size int) *RankProblem {
 	return nil
 }
 
-func vllmRankCountFault(r Replica, size, total int) *RankProblem {
-	fault := &RankProblem{Problem: fmt.Sprintf("%s is %d, but the replica starts %s", VLLMDataSizeFlag, size, words.Count(total, "rank"))}
+func vllmRankCountProblem(r Replica, size, total int) *RankProblem {
+	problem := &RankProblem{Problem: fmt.Sprintf("%s is %d, but the replica starts %s", VLLMDataSizeFlag, size, words.Count(total, "rank"))}
 	if size%r.Pods == 0 && (size == r.Pods || !slices.ContainsFunc(r.Servers, func(s *Server) bool { return vllmHasOneRank(s.call) })) {
-		fault.Fix = fmt.Sprintf("pass %s=%d in every Pod", VLLMLocalSizeFlag, size/r.Pods)
+		problem.Fix = fmt.Sprintf("pass %s=%d in every Pod", VLLMLocalSizeFlag, size/r.Pods)
 	} else {
-		fault.Fix = fmt.Sprintf("pass %s=%d and %s=1 in every Pod", VLLMDataSizeFlag, r.Pods, VLLMLocalSizeFlag)
+		problem.Fix = fmt.Sprintf("pass %s=%d and %s=1 in every Pod", VLLMDataSizeFlag, r.Pods, VLLMLocalSizeFlag)
 	}
-	return fault
+	return problem
 }
 
 // vllmFirstRankFix returns the advice for a wrong first rank. If several workers share a template, it advises letting vLLM assign the

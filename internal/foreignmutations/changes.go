@@ -62,13 +62,13 @@ const KindHarmfulChange = "Defeated"
 // such as a changed Service selector.
 type HarmfulChange struct{ Kind, Name, Field string }
 
-func (d *HarmfulChange) Error() string {
-	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which only works with the value that Gangway sets; exclude the object from that webhook or policy", d.Field, d.Kind, d.Name)
+func (c *HarmfulChange) Error() string {
+	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which only works with the value that Gangway sets; exclude the object from that webhook or policy", c.Field, c.Kind, c.Name)
 }
 
 // essentialFields lists, by kind, the fields for which every sent value must also be stored. A path can pass through
 // lists, and a policy may add items to those lists.
-var purposes = map[string][]string{
+var essentialFields = map[string][]string{
 	"Service":             {"spec.selector", "spec.ports.port", "spec.publishNotReadyAddresses"},
 	"HTTPRoute":           {"spec.parentRefs.name", "spec.parentRefs.namespace", "spec.parentRefs.sectionName", "spec.hostnames", "spec.rules.backendRefs.name", "spec.rules.backendRefs.port"},
 	"Deployment":          {"spec.replicas", "spec.template.spec.containers.name"},
@@ -79,7 +79,7 @@ var purposes = map[string][]string{
 
 // protectedPrefixes lists, by kind, the path prefixes under which admission must not change or remove any value that
 // was sent.
-var guarded = map[string][]string{
+var protectedPrefixes = map[string][]string{
 	"Secret": {"data."},
 	"Pod": {
 		"metadata.labels.gangway.dev/", "metadata.labels.modelserving.volcano.sh/",
@@ -88,8 +88,8 @@ var guarded = map[string][]string{
 }
 
 // harmfulField returns the first field whose mutation keeps the object from working, or "" if there is none.
-func defeatedField(kind string, sent, stored map[string]any, all changes) string {
-	for _, path := range purposes[kind] {
+func harmfulField(kind string, sent, stored map[string]any, all changes) string {
+	for _, path := range essentialFields[kind] {
 		keys := strings.Split(path, ".")
 		kept := valuesAt(stored, keys)
 		for _, value := range valuesAt(sent, keys) {
@@ -100,7 +100,7 @@ func defeatedField(kind string, sent, stored map[string]any, all changes) string
 	}
 	for _, path := range slices.Sorted(maps.Keys(all)) {
 		field := strings.ReplaceAll(path, separator, ".")
-		if all[path].sent != nil && slices.ContainsFunc(guarded[kind], func(prefix string) bool { return strings.HasPrefix(field, prefix) }) {
+		if all[path].sent != nil && slices.ContainsFunc(protectedPrefixes[kind], func(prefix string) bool { return strings.HasPrefix(field, prefix) }) {
 			return field
 		}
 	}

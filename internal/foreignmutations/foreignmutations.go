@@ -48,7 +48,7 @@ type Tracker struct {
 // write records the last write of an object, if admission mutated that write.
 type write struct {
 	changes           changes
-	defeat            error
+	harmful           error
 	recorded, renewed time.Time
 }
 
@@ -57,7 +57,7 @@ func NewTracker() *Tracker { return &Tracker{writes: cache.NewExpiring()} }
 
 // Record remembers the differences between the object that was sent and the object that the API server stored. It
 // returns a *HarmfulChange if a difference keeps the object from working.
-func (m *Tracker) Record(sent, stored Object) error {
+func (t *Tracker) Record(sent, stored Object) error {
 	a, errSent := content(sent)
 	b, errStored := content(stored)
 	if err := errors.Join(errSent, errStored); err != nil {
@@ -65,32 +65,32 @@ func (m *Tracker) Record(sent, stored Object) error {
 	}
 	w := write{changes: compare(a, b), recorded: time.Now(), renewed: time.Now()}
 	if len(w.changes) == 0 {
-		m.writes.Delete(stored.GetUID())
+		t.writes.Delete(stored.GetUID())
 		return nil
 	}
 	kind, lifetime := kindOf(sent), keepFor
-	if field := defeatedField(kind, a, b, w.changes); field != "" {
-		w.defeat, lifetime = &HarmfulChange{kind, sent.GetName(), field}, retryAfter
+	if field := harmfulField(kind, a, b, w.changes); field != "" {
+		w.harmful, lifetime = &HarmfulChange{kind, sent.GetName(), field}, retryAfter
 	}
-	m.writes.Set(stored.GetUID(), w, lifetime)
-	return w.defeat
+	t.writes.Set(stored.GetUID(), w, lifetime)
+	return w.harmful
 }
 
 // Forget discards the recorded changes of all objects of a kind, so that each object is written once more.
-func (m *Tracker) Forget(kind string) { m.forgotten.Store(kind, time.Now()) }
+func (t *Tracker) Forget(kind string) { t.forgotten.Store(kind, time.Now()) }
 
-func (m *Tracker) last(obj Object) (w write, known bool) {
-	entry, known := m.writes.Get(obj.GetUID())
+func (t *Tracker) last(obj Object) (w write, known bool) {
+	entry, known := t.writes.Get(obj.GetUID())
 	if !known {
 		return write{}, false
 	}
 	w = entry.(write)
-	if at, found := m.forgotten.Load(kindOf(obj)); found && w.recorded.Before(at.(time.Time)) {
+	if at, found := t.forgotten.Load(kindOf(obj)); found && w.recorded.Before(at.(time.Time)) {
 		return write{}, false
 	}
-	if w.defeat == nil && time.Since(w.renewed) > renewAfter {
+	if w.harmful == nil && time.Since(w.renewed) > renewAfter {
 		w.renewed = time.Now()
-		m.writes.Set(obj.GetUID(), w, keepFor)
+		t.writes.Set(obj.GetUID(), w, keepFor)
 	}
 	return w, true
 }
@@ -126,7 +126,7 @@ func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, sent); err != nil {
 		return observed, fmt.Errorf("convert %q: %w", observed.GetName(), err)
 	}
-	return sent, w.defeat
+	return sent, w.harmful
 }
 
 // Repeats reports whether an update is redundant, because every value that it would change was sent before, and
@@ -148,7 +148,7 @@ func Repeats[T Object](m *Tracker, wanted T, read func(T) error) (bool, error) {
 	if !repeats {
 		return false, nil
 	}
-	return true, w.defeat
+	return true, w.harmful
 }
 
 func newLike(obj Object) Object {

@@ -43,11 +43,11 @@ func (o *Operation) LacksStopReason(events []byte) bool {
 }
 
 // IsAbortedWhole reports whether the complete body of a non-streaming response shows that vLLM aborted it.
-func (o *Operation) IsAbortedWhole(answer []byte) bool {
+func (o *Operation) IsAbortedWhole(response []byte) bool {
 	if o.Dialect == Anthropic {
-		return gjson.GetBytes(answer, "type").Str == "message" && gjson.GetBytes(answer, "stop_reason").Type == gjson.Null
+		return gjson.GetBytes(response, "type").Str == "message" && gjson.GetBytes(response, "stop_reason").Type == gjson.Null
 	}
-	return new(AbortFinder).Find(o, answer)
+	return new(AbortFinder).Find(o, response)
 }
 
 var abortValue = []byte(`"abort"`)

@@ -45,7 +45,7 @@ type openAI struct{}
 
 func (openAI) String() string { return "OpenAI" }
 
-func (d openAI) Error(f Failure, _ string) []byte { return encode(object{"error": d.details(f)}) }
+func (a openAI) Error(f Failure, _ string) []byte { return encode(object{"error": a.details(f)}) }
 
 func (openAI) details(f Failure) object {
 	kind := "invalid_request_error"
@@ -62,14 +62,14 @@ func (openAI) details(f Failure) object {
 
 // detailsOfEvent returns the error details for a stream event. It adds a null "param" field, which the event's schema
 // requires even though the data plane's failures never refer to a parameter.
-func (d openAI) detailsOfEvent(f Failure) object {
-	details := d.details(f)
+func (a openAI) detailsOfEvent(f Failure) object {
+	details := a.details(f)
 	details["param"] = nil
 	return details
 }
 
-func (d openAI) ErrorEvent(f Failure, _ string) []byte {
-	return event("", encode(object{"error": d.detailsOfEvent(f)}))
+func (a openAI) ErrorEvent(f Failure, _ string) []byte {
+	return event("", encode(object{"error": a.detailsOfEvent(f)}))
 }
 
 type anthropic struct{}
@@ -104,8 +104,8 @@ func (anthropic) Error(f Failure, requestID string) []byte {
 	return encode(body)
 }
 
-func (d anthropic) ErrorEvent(f Failure, requestID string) []byte {
-	return event("event: error\n", d.Error(f, requestID))
+func (a anthropic) ErrorEvent(f Failure, requestID string) []byte {
+	return event("event: error\n", a.Error(f, requestID))
 }
 
 type ollama struct{}
@@ -114,6 +114,6 @@ func (ollama) String() string { return "Ollama" }
 
 func (ollama) Error(f Failure, _ string) []byte { return encode(object{"error": f.Message}) }
 
-func (d ollama) ErrorEvent(f Failure, _ string) []byte { return event("", d.Error(f, "")) }
+func (o ollama) ErrorEvent(f Failure, _ string) []byte { return event("", o.Error(f, "")) }
 
 func event(head string, data []byte) []byte { return []byte(head + "data: " + string(data) + "\n\n") }

@@ -64,7 +64,7 @@ func addsServerTool(input gjson.Result) bool {
 	}
 	for _, item := range input.ForEach {
 		// An mcp_list_tools item only records an earlier listing, and its entries have no type.
-		if !allMembers(item, "type", equals("mcp_list_tools")) && anyMember(item, "tools", hasServerTool) {
+		if !allFields(item, "type", equals("mcp_list_tools")) && anyField(item, "tools", hasServerTool) {
 			return true
 		}
 	}
@@ -77,26 +77,26 @@ func hasServerTool(tools gjson.Result) bool {
 
 // isClientTool reports whether the server leaves the execution of a tool to the client. It is false for unknown types.
 func isClientTool(tool gjson.Result) bool {
-	return allMembers(tool, "type", func(kind gjson.Result) bool {
+	return allFields(tool, "type", func(kind gjson.Result) bool {
 		switch kind.Str {
 		case "function", "custom", "local_shell", "apply_patch", "computer", "computer_use_preview":
 			return true
 		case "namespace":
-			return allMembers(tool, "tools", func(tools gjson.Result) bool { return allElements(tools, isNamespacedClientTool) })
+			return allFields(tool, "tools", func(tools gjson.Result) bool { return allElements(tools, isNamespacedClientTool) })
 		case "tool_search":
-			return allMembers(tool, "execution", equals("client"))
+			return allFields(tool, "execution", equals("client"))
 		case "shell":
-			return allMembers(tool, "environment", func(e gjson.Result) bool { return allMembers(e, "type", equals("local")) })
+			return allFields(tool, "environment", func(e gjson.Result) bool { return allFields(e, "type", equals("local")) })
 		case "web_search":
 			// Codex declares this tool by default. vLLM never executes it, and without web access it could only read a cache.
-			return allMembers(tool, "external_web_access", func(access gjson.Result) bool { return access.Type == gjson.False })
+			return allFields(tool, "external_web_access", func(access gjson.Result) bool { return access.Type == gjson.False })
 		}
 		return false
 	})
 }
 
 func isNamespacedClientTool(tool gjson.Result) bool {
-	return allMembers(tool, "type", func(kind gjson.Result) bool { return kind.Str == "function" || kind.Str == "custom" })
+	return allFields(tool, "type", func(kind gjson.Result) bool { return kind.Str == "function" || kind.Str == "custom" })
 }
 
 func equals(text string) func(gjson.Result) bool {
@@ -115,7 +115,7 @@ func allElements(array gjson.Result, condition func(gjson.Result) bool) bool {
 
 // allFields reports whether an object has the named field, and every occurrence of that field, in any capitalization,
 // meets the condition.
-func allMembers(object gjson.Result, name string, condition func(gjson.Result) bool) (found bool) {
+func allFields(object gjson.Result, name string, condition func(gjson.Result) bool) (found bool) {
 	for key, value := range object.ForEach {
 		if isKey(key, name) && !condition(value) {
 			return false
@@ -125,7 +125,7 @@ func allMembers(object gjson.Result, name string, condition func(gjson.Result) b
 	return found
 }
 
-func anyMember(object gjson.Result, name string, condition func(gjson.Result) bool) bool {
+func anyField(object gjson.Result, name string, condition func(gjson.Result) bool) bool {
 	for key, value := range object.ForEach {
 		if isKey(key, name) && condition(value) {
 			return true

@@ -52,7 +52,7 @@ func readEvent(name string, data []byte) (EventKind, *Failure) {
 // ReadEvent classifies a stream event, and returns the Failure that it reports, if any.
 func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	kind, f := readEvent(name, data)
-	if f != nil && o.bareRefusals && gjson.GetBytes(data, "error.@keys").Raw == `["message"]` {
+	if f != nil && o.bareErrorIsBadRequest && gjson.GetBytes(data, "error.@keys").Raw == `["message"]` {
 		f.Status = http.StatusBadRequest
 	}
 	return kind, f

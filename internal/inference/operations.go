@@ -60,7 +60,7 @@ type Operation struct {
 	UsageOnRequest bool
 	// bareErrorIsBadRequest is true if an error event that contains only a message means a bad request, as in older
 	// versions of SGLang.
-	bareRefusals bool
+	bareErrorIsBadRequest bool
 
 	// AtProviders is true if the operation may be sent to an AIService (an external provider) of the same Dialect.
 	// Other operations are excluded because they could reach the files and settings of the provider account.
@@ -111,11 +111,11 @@ var (
 	// generation is the generate operation of SGLang, TGI and vLLM's simple server.
 	generation = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Field{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
-		Limits:       []FieldPath{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Field: payload.MaxTokens}},
-		Batch:        []payload.Field{payload.Text, payload.InputIDs},
-		Choices:      &FieldPath{payload.SamplingParams, "n"},
-		bareRefusals: true,
-		joinable:     true,
+		Limits:                []FieldPath{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Field: payload.MaxTokens}},
+		Batch:                 []payload.Field{payload.Text, payload.InputIDs},
+		Choices:               &FieldPath{payload.SamplingParams, "n"},
+		bareErrorIsBadRequest: true,
+		joinable:              true,
 	}
 	// tokenGeneration is vLLM's generate operation for prompts that are already tokenized.
 	tokenGeneration = Operation{

@@ -71,11 +71,11 @@ func (o *Operation) choices(p *payload.Request) int64 {
 
 // Int returns the number at this path in a request, clamped to 32 bits. A batch can have a list of objects instead of a
 // single object, in which case Int returns the greatest of their numbers.
-func (place FieldPath) Int(p *payload.Request) (n int64, ok bool) {
-	if place.Inner == "" {
-		return p.Int(place.Field)
+func (f FieldPath) Int(p *payload.Request) (n int64, ok bool) {
+	if f.Inner == "" {
+		return p.Int(f.Field)
 	}
-	return greatest(gjson.ParseBytes(p.Raw(place.Field)), place.Inner)
+	return greatest(gjson.ParseBytes(p.Raw(f.Field)), f.Inner)
 }
 
 // greatest returns the greatest number at a path in an object, or in a list of objects.

@@ -28,10 +28,10 @@ func (f *Failure) Stopping() bool {
 // Full reports whether the server is healthy but has no capacity for the request. A server that is loading its model
 // also responds with 503, so only the error text distinguishes the two cases.
 func (f *Failure) Full() bool {
-	return f.Status == http.StatusTooManyRequests || f.Status == http.StatusServiceUnavailable && noRoom.MatchString(f.Code+" "+f.Message)
+	return f.Status == http.StatusTooManyRequests || f.Status == http.StatusServiceUnavailable && noCapacity.MatchString(f.Code+" "+f.Message)
 }
 
-var noRoom = regexp.MustCompile(`(?i)queue|\bfull\b|busy|overload|capacity|backlog|\bslots?\b|too many|higher priority|waiting timeout`)
+var noCapacity = regexp.MustCompile(`(?i)queue|\bfull\b|busy|overload|capacity|backlog|\bslots?\b|too many|higher priority|waiting timeout`)
 
 // fullSGLang matches the messages with which SGLang reports at /v1/responses that it has no capacity. The text is
 // needed because every failure there has status 400 or, in a stream, the code server_error.

@@ -28,18 +28,18 @@ const (
 type Limit int64
 
 // Need returns how many bytes of the manager's memory the given number of Pods of a spec require.
-func Need(spec *workloadv1alpha1.ModelServingSpec, pods int64) int64 { return pods * each(spec) }
+func Need(spec *workloadv1alpha1.ModelServingSpec, pods int64) int64 { return pods * needPerPod(spec) }
 
-func each(spec *workloadv1alpha1.ModelServingSpec) int64 {
+func needPerPod(spec *workloadv1alpha1.ModelServingSpec) int64 {
 	return perPod + perTemplateByte*largestTemplate(spec)
 }
 
-func (l Limit) room() int64 { return max(int64(l)-base, int64(l)/4) }
+func (l Limit) usable() int64 { return max(int64(l)-base, int64(l)/4) }
 
 // Check returns an error that suggests a fix if the given number of Pods of a spec would exceed the limit. others is
 // the number of bytes that the other models use.
 func (l Limit) Check(spec *workloadv1alpha1.ModelServingSpec, pods, others int64) error {
-	fit, beside := max(l.room()-others, 0)/each(spec), ""
+	fit, beside := max(l.usable()-others, 0)/needPerPod(spec), ""
 	if l <= 0 || pods <= fit {
 		return nil
 	}
@@ -90,7 +90,7 @@ func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1a
 		}
 		pods := modelinfo.TotalPods(&other.Spec, ptr.Deref(other.Spec.Replicas, 1))
 		// Skip a model that would not fit even on its own, because it will be rejected.
-		if wanted := Need(&other.Spec, min(pods, math.MaxInt32)); wanted <= l.room() {
+		if wanted := Need(&other.Spec, min(pods, math.MaxInt32)); wanted <= l.usable() {
 			bytes += max(wanted-l.used(other), 0)
 		}
 	}
@@ -98,7 +98,7 @@ func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1a
 }
 
 func (l Limit) used(ms *workloadv1alpha1.ModelServing) int64 {
-	return min(Need(&ms.Spec, min(existingPods(ms), math.MaxInt32)), l.room())
+	return min(Need(&ms.Spec, min(existingPods(ms), math.MaxInt32)), l.usable())
 }
 
 // existingPods estimates a model's number of Pods from its status. It prefers the role replica counts, because

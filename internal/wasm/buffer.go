@@ -15,7 +15,7 @@ type buffer struct {
 	received, edited []byte
 	open, changed    bool
 	// retained is true if received is the buffer's own copy, rather than borrowed from the caller.
-	held bool
+	retained bool
 	// charged is the number of bytes that the buffer has charged to the Budget.
 	charged int64
 }
@@ -30,7 +30,7 @@ func (b *buffer) content() []byte {
 // charge updates the Budget to cover the data that the buffer owns, plus the number of bytes about to be added.
 func (b *buffer) charge(budget Budget, added int) error {
 	size := int64(len(b.edited) + added)
-	if b.held {
+	if b.retained {
 		size += int64(len(b.received))
 	}
 	err := budget.Resize(b.charged, size)
@@ -43,7 +43,7 @@ func (b *buffer) charge(budget Budget, added int) error {
 // add appends a chunk of the body to a retained buffer. Otherwise it borrows the chunk without copying, until retain or
 // free is called.
 func (b *buffer) add(part []byte) {
-	if b.open = true; !b.held {
+	if b.open = true; !b.retained {
 		b.received = part
 		return
 	}
@@ -52,9 +52,9 @@ func (b *buffer) add(part []byte) {
 	}
 }
 
-func (b *buffer) hold(budget Budget) error {
-	if !b.held {
-		b.received, b.held = slices.Clone(b.received), true
+func (b *buffer) retain(budget Budget) error {
+	if !b.retained {
+		b.received, b.retained = slices.Clone(b.received), true
 	}
 	return b.charge(budget, 0)
 }

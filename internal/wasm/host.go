@@ -164,7 +164,7 @@ func (in *instance) write(level uint32, message []byte) {
 	}
 	p, text := in.plugin, string(message[:min(len(message), maxLogSize)])
 	if level >= levelError {
-		in.complaint = text
+		in.lastLoggedError = text
 	}
 	if p.logRate.Allow() {
 		p.log.Info("Message of a plugin", "severity", [...]string{"trace", "debug", "info", "warn", "error", "critical"}[level], "text", text)

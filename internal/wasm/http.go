@@ -162,7 +162,7 @@ func (f *filter) show(part []byte, last bool) {
 	s, m := f.stream, f.message
 	s.in.slot.Lock()
 	defer s.in.slot.Unlock()
-	if !m.body.held {
+	if !m.body.retained {
 		m.body.free(s.Budget)
 	}
 	m.body.add(part)
@@ -178,7 +178,7 @@ func (f *filter) show(part []byte, last bool) {
 	case last:
 		s.pass(m, f.callback, size, true)
 	case s.pauses(m, f.callback, size, false):
-		err := m.body.hold(s.Budget)
+		err := m.body.retain(s.Budget)
 		if err == nil {
 			return
 		}

@@ -33,10 +33,10 @@ type instance struct {
 	// err is the reason why the instance has ended, or nil while it is running.
 	err error
 	// lastLoggedError is the last error that the current callback has logged. SDKs report panics this way.
-	complaint string
+	lastLoggedError string
 	// rejection is why the host last rejected a call from the current callback. Most plugins panic after a rejection,
 	// and may not log anything.
-	refusal error
+	rejection error
 	// stderr buffers the module's standard error until the callback ends, because Go prints a panic word by word.
 	stderr []byte
 
@@ -78,9 +78,9 @@ func start(p *Plugin, s *slot) *instance {
 	}
 	in.call(onContextCreate, nil, rootContext, 0)
 	switch {
-	case !in.agrees(onVMStart, 0):
+	case !in.acceptsConfiguration(onVMStart, 0):
 		in.err = fmt.Errorf("%w: %w", ErrStart, in.err)
-	case !in.agrees(onConfigure, len(p.config.Configuration)):
+	case !in.acceptsConfiguration(onConfigure, len(p.config.Configuration)):
 		in.err = fmt.Errorf("%w: %w", ErrConfig, in.err)
 	}
 	in.started = true
@@ -98,7 +98,7 @@ func (in *instance) instantiate() error {
 	return err
 }
 
-func (in *instance) agrees(c callback, size int) bool {
+func (in *instance) acceptsConfiguration(c callback, size int) bool {
 	if in.functions[c] != nil && in.call(c, nil, rootContext, uint32(size)) == 0 && in.err == nil {
 		in.end(in.report(callbacks[c].name, errors.New("it returned false")))
 	}
@@ -134,7 +134,7 @@ func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
 	before, this := len(j.steps), step{kind: stepCall, callback: c}
 	copy(this.args[:], args)
 	j.add(this)
-	in.stream, in.complaint, in.refusal, in.configuring = s, "", nil, c == onConfigure
+	in.stream, in.lastLoggedError, in.rejection, in.configuring = s, "", nil, c == onConfigure
 	var err error
 	if in.started {
 		err = in.runWithWarmUp(this, in.timeFor(s))
@@ -151,7 +151,7 @@ func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
 		in.end(in.report("restore", restoreErr))
 	} else {
 		in.restored = true
-		in.blame(c, s, err)
+		in.failAffectedStreams(c, s, err)
 	}
 	return 0
 }
@@ -170,13 +170,13 @@ func (in *instance) run(call step, limit time.Duration) error {
 	}
 	in.watch.start(limit)
 	err := in.functions[call.callback].CallWithStack(in.ctx, in.stack[:])
-	in.journal.spend(int(in.watch.stop() / timePerRoom))
+	in.journal.spend(int(in.watch.stop() / timePerJournalByte))
 	return err
 }
 
 // failAffectedStreams fails the requests that depend on a callback that was rolled back: the callback's own request or,
 // if it has none, all paused requests.
-func (in *instance) blame(c callback, s *Stream, err error) {
+func (in *instance) failAffectedStreams(c callback, s *Stream, err error) {
 	if s != nil {
 		if s.fail(err); c == onContextCreate {
 			delete(in.streams, s.id)
@@ -203,11 +203,11 @@ func (crash) Unwrap() error { return ErrFailed }
 func (in *instance) report(during string, err error) error {
 	text, _, _ := strings.Cut(err.Error(), "\n") // Drop the stack trace that follows the first line.
 	err = crash(during + ": " + strings.TrimSuffix(text, " (recovered by wazero)"))
-	if in.refusal != nil {
-		err = fmt.Errorf("%w, after %w", err, in.refusal)
+	if in.rejection != nil {
+		err = fmt.Errorf("%w, after %w", err, in.rejection)
 	}
-	if in.complaint != "" {
-		err = fmt.Errorf("%w, after logging %.300q", err, in.complaint)
+	if in.lastLoggedError != "" {
+		err = fmt.Errorf("%w, after logging %.300q", err, in.lastLoggedError)
 	}
 	if in.plugin.logRate.Allow() {
 		in.plugin.log.Error(err, "A plugin has failed", "memoryBytes", len(in.memory.bytes))

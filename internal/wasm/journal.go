@@ -15,8 +15,8 @@ import (
 const (
 	// A journal is full when it reaches a quarter of the module's memory size, or after its callbacks have run for 4 ms
 	// per MiB of that memory. This keeps checkpoints to a small fraction of the run time, and replays short.
-	memoryPerRoom, timePerRoom = 4, 16 * time.Nanosecond
-	stepSize                   = 16
+	memoryPerJournalByte, timePerJournalByte = 4, 16 * time.Nanosecond
+	stepSize                                 = 16
 )
 
 var errDiverged = errors.New("it behaved differently when its calls were replayed")
@@ -30,7 +30,7 @@ type journal struct {
 	data []byte
 	// remaining is the journal's unused capacity in bytes. At 0, the journal stops recording steps and needs a new
 	// checkpoint.
-	room int
+	remaining int
 }
 
 type stepKind uint8
@@ -48,9 +48,9 @@ type step struct {
 	args     [3]uint32
 }
 
-func (j *journal) full() bool { return j.room <= 0 }
+func (j *journal) full() bool { return j.remaining <= 0 }
 
-func (j *journal) spend(size int) { j.room = max(j.room-size, 0) }
+func (j *journal) spend(size int) { j.remaining = max(j.remaining-size, 0) }
 
 func (j *journal) add(s step) {
 	if j.spend(stepSize); !j.full() {
@@ -71,7 +71,7 @@ func (j *journal) addWrite(address uint32, data []byte) {
 func (in *instance) checkpoint() {
 	j := &in.journal
 	j.memory = append(j.memory[:0], in.memory.bytes...)
-	j.globals, j.steps, j.data, j.room = j.globals[:0], j.steps[:0], j.data[:0], len(j.memory)/memoryPerRoom
+	j.globals, j.steps, j.data, j.remaining = j.globals[:0], j.steps[:0], j.data[:0], len(j.memory)/memoryPerJournalByte
 	for _, name := range in.plugin.module.globals {
 		j.globals = append(j.globals, in.module.ExportedGlobal(name).Get())
 	}
@@ -81,7 +81,7 @@ func (in *instance) checkpoint() {
 // steps.
 func (in *instance) restore(steps int) error {
 	j := &in.journal
-	j.room = 0
+	j.remaining = 0
 	in.closeModule()
 	if err := in.instantiate(); err != nil {
 		return err

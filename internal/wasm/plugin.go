@@ -63,13 +63,13 @@ type Plugin struct {
 	shared  sharedData
 	metrics metrics
 	// loggedRejections is the set of host function names for which a rejected call has already been logged.
-	loggedRefusals sync.Map
+	loggedRejections sync.Map
 
 	slots []slot
 	// large is the slot for requests whose body is larger than largeBody.
-	large   slot
-	turn    atomic.Uint32
-	retired atomic.Bool
+	large    slot
+	nextSlot atomic.Uint32
+	retired  atomic.Bool
 }
 
 // slot holds one running instance of a plugin. Its lock guards the instance, its predecessors and their Streams.
@@ -167,7 +167,7 @@ func (p *Plugin) lockSlot(bodySize int64) *slot {
 		return &p.large
 	}
 	n := uint32(len(p.slots))
-	first := p.turn.Add(1) % n
+	first := p.nextSlot.Add(1) % n
 	for i := range n {
 		if s := &p.slots[(first+i)%n]; s.TryLock() {
 			return s

@@ -42,7 +42,7 @@ var tolerated = map[string]status{
 	"proxy_call_foreign_function": statusNotFound,
 }
 
-var refusals = map[status]error{
+var rejections = map[status]error{
 	statusNotFound:        errors.New("the body or metric does not exist in this callback"),
 	statusBadArgument:     errors.New("an argument is invalid or too large, such as a header with a line break, or there is no current request"),
 	statusInvalidMemory:   errors.New("an address is outside the plugin's memory"),
@@ -72,9 +72,9 @@ var unsupported = map[string]error{
 
 // noteRejection records why a host call was rejected, in case the callback fails afterwards. It logs each function only
 // once, because a plugin that handles the status can make the same call for every request.
-func (in *instance) noteRefusal(function string, cause error) {
-	in.refusal = fmt.Errorf("%s was rejected: %w", function, cause)
-	if _, logged := in.plugin.loggedRefusals.LoadOrStore(function, true); !logged {
+func (in *instance) noteRejection(function string, cause error) {
+	in.rejection = fmt.Errorf("%s was rejected: %w", function, cause)
+	if _, logged := in.plugin.loggedRejections.LoadOrStore(function, true); !logged {
 		in.plugin.log.Info("A call of a plugin was refused", "function", function, "cause", cause.Error())
 	}
 }
@@ -90,16 +90,16 @@ func (f hostFunction) forSDKs(name string) hostFunction {
 	return hostFunction{f.signature, func(in *instance, a []uint64) status {
 		result := f.call(in, a)
 		if whyUnsupported != nil {
-			in.noteRefusal(name, whyUnsupported)
+			in.noteRejection(name, whyUnsupported)
 		}
 		if slices.Contains(accepted, result) {
 			return result
 		}
 		if !in.started {
-			in.noteRefusal(name, refusals[result])
+			in.noteRejection(name, rejections[result])
 			return result
 		}
-		if err := in.report(name, refusals[result]); in.stream != nil {
+		if err := in.report(name, rejections[result]); in.stream != nil {
 			in.stream.fail(err)
 		}
 		return statusOK

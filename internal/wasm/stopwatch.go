@@ -28,44 +28,44 @@ type stopwatch struct {
 	used time.Duration
 }
 
-func (w *stopwatch) start(limit time.Duration) {
-	w.limit, w.began, w.used = limit, time.Since(epoch), 0
-	w.next = w.began + unmeasured
+func (s *stopwatch) start(limit time.Duration) {
+	s.limit, s.began, s.used = limit, time.Since(epoch), 0
+	s.next = s.began + unmeasured
 }
 
 // exempt runs host work without counting its time against the callback's limit.
-func (w *stopwatch) exempt(work func()) {
-	if !w.locked {
+func (s *stopwatch) exempt(work func()) {
+	if !s.locked {
 		work() // Measuring has not begun yet; it begins at a later check.
 		return
 	}
 	before := threadTime()
 	work()
-	w.base += threadTime() - before
+	s.base += threadTime() - before
 }
 
 // check panics if the callback has exceeded its CPU time limit. A panic is how a host function aborts a call.
-func (w *stopwatch) check() {
+func (s *stopwatch) check() {
 	now := time.Since(epoch)
-	if now < w.next {
+	if now < s.next {
 		return
 	}
-	if !w.locked {
+	if !s.locked {
 		runtime.LockOSThread()
-		w.locked, w.base = true, threadTime()
+		s.locked, s.base = true, threadTime()
 	}
-	left := w.limit - (threadTime() - w.base)
+	left := s.limit - (threadTime() - s.base)
 	if left <= 0 {
-		panic(fmt.Errorf("%w of %s", errTimeout, w.limit))
+		panic(fmt.Errorf("%w of %s", errTimeout, s.limit))
 	}
-	w.next = now + left
+	s.next = now + left
 }
 
 // stop ends the measurement and returns the elapsed wall-clock time.
-func (w *stopwatch) stop() time.Duration {
-	if w.locked {
-		w.locked, w.used = false, threadTime()-w.base
+func (s *stopwatch) stop() time.Duration {
+	if s.locked {
+		s.locked, s.used = false, threadTime()-s.base
 		runtime.UnlockOSThread()
 	}
-	return time.Since(epoch) - w.began
+	return time.Since(epoch) - s.began
 }

@@ -13,7 +13,7 @@ import (
 // withPlannedUpdate returns the planner's updated version of observed if the manager has set the ready condition to
 // True for the current generation. Otherwise it returns observed. If the manager considers the object ready, any
 // remaining difference comes from a mutating admission policy, whose effect only the manager can know.
-func asWritten[T action.Object](observed T, writes []action.Sequence, conditions []metav1.Condition, ready string, generation int64) T {
+func withPlannedUpdate[T action.Object](observed T, writes []action.Sequence, conditions []metav1.Condition, ready string, generation int64) T {
 	c := meta.FindStatusCondition(conditions, ready)
 	isReadyForThisSpec := c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == generation
 	if !isReadyForThisSpec {

@@ -66,7 +66,7 @@ func TestASchedulersMessageDoesNotHideALackOfNodes(t *testing.T) {
 	}
 	x := &explanation{ms: &workloadv1alpha1.ModelServing{}}
 
-	if _, waits := x.groupWaiter(g, Finding{Why: []string{message}}, problemOfGroup(g)); !waits {
+	if _, waits := x.pendingGroup(g, Finding{Why: []string{message}}, problemOfGroup(g)); !waits {
 		t.Error("the group does not count as waiting for nodes")
 	}
 }

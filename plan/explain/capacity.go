@@ -49,14 +49,14 @@ type pendingReplica struct {
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
 	// replacementWait says what the replica is waiting for if it is a replacement replica, and is nil otherwise.
-	standIn *action.Wait
+	replacementWait *action.Wait
 	// ownSelector is the Pod template's own nodeSelector, without the labels that Kueue has added to the first Pod.
 	ownSelector map[string]string
 }
 
 // pendingGroup describes a ServingGroup that is waiting for nodes. It returns false if the group is not waiting, or has
 // a problem other than a lack of nodes. shown is the problem that f describes.
-func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproblem.Problem) (pendingReplica, bool) {
+func (x *explanation) pendingGroup(g *plan.GroupState, f Finding, shown podproblem.Problem) (pendingReplica, bool) {
 	isIgnored := problemOfGroup(g).Cause == podproblem.IgnoredByScheduler
 	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnored)
 	if !g.Wanted {
@@ -88,8 +88,8 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding, shown podproble
 		w.finding.Why, w.finding.Advice = append([]string{ofPods.Message}, f.Why...), advice(ofPods)
 	}
 	w.ownSelector = x.nodeSelectorOf(w.pods[0])
-	w.standIn = cmp.Or(standInWait(g, ""), standInWait(g, w.pods[0].Labels[names.LabelRoleID]))
-	if w.standIn == nil {
+	w.replacementWait = cmp.Or(replacementWait(g, ""), replacementWait(g, w.pods[0].Labels[names.LabelRoleID]))
+	if w.replacementWait == nil {
 		role := w.pods[0].Labels[names.LabelRole]
 		w.replaced, w.isModelShort = x.replacedBy(g, role), x.isShort(role)
 	}
@@ -162,7 +162,7 @@ func isPositive(n *intstr.IntOrString) bool {
 
 // pendingPod describes a VLLMService's Pod that is waiting for a node. It returns false if the Pod is not waiting, or
 // has a problem other than a lack of nodes.
-func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pendingReplica, bool) {
+func (x *explanation) pendingPod(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pendingReplica, bool) {
 	var obstacles gang.Obstacles
 	switch {
 	case problemOfPod(pod).Reason == workloadv1alpha1.ReasonUnschedulable:
@@ -190,7 +190,7 @@ func (x *explanation) podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pe
 
 // explainPending returns the findings for replicas that are waiting for nodes. Replicas that need the same resources
 // share one capacity estimate, because advice that frees capacity for only one of them would leave the others waiting.
-func (x *explanation) explainWaiters(waiters []pendingReplica, fewer []string) (findings []Finding) {
+func (x *explanation) explainPending(waiters []pendingReplica, fewer []string) (findings []Finding) {
 	var sets [][]pendingReplica
 	index := map[string]int{}
 	for _, w := range waiters {
@@ -199,7 +199,7 @@ func (x *explanation) explainWaiters(waiters []pendingReplica, fewer []string) (
 			continue
 		}
 		labels := w.pods[0].Labels
-		key := fmt.Sprint(x.Capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.standIn)
+		key := fmt.Sprint(x.Capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil, w.replacementWait)
 		if _, exists := index[key]; !exists {
 			index[key], sets = len(sets), append(sets, nil)
 		}
@@ -218,9 +218,9 @@ func (x *explanation) explainWaiters(waiters []pendingReplica, fewer []string) (
 func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
-	ownWays := x.smallerWays(w, fewer)
+	ownRemedies := x.smallerModelRemedies(w, fewer)
 	if account.Lack == "" || w.blamesQueue && !account.LacksNodes {
-		return afterTheScheduler(set, account, ownWays)
+		return deferToScheduler(set, account, ownRemedies)
 	}
 	f, pods, subject := w.finding, w.pods, "it needs"
 	for _, other := range set[1:] {
@@ -232,10 +232,10 @@ func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding
 	f.State = "waiting for " + cmp.Or(account.Lack, "nodes")
 	need := subject + " " + x.Capacity.Need(pods)
 	switch {
-	case w.standIn != nil && w.standIn.Reason == arbiter.WaitNodeDisruption:
-		need = "it is a replacement replica because " + w.standIn.Cause + ", and " + need
-	case w.standIn != nil:
-		need = "the drain of node " + w.standIn.For[0] + " is waiting for a replacement replica, and " + need
+	case w.replacementWait != nil && w.replacementWait.Reason == arbiter.WaitNodeDisruption:
+		need = "it is a replacement replica because " + w.replacementWait.Cause + ", and " + need
+	case w.replacementWait != nil:
+		need = "the drain of node " + w.replacementWait.For[0] + " is waiting for a replacement replica, and " + need
 	case w.replaced != nil:
 		need = "the rollout adds a replica before it removes one (maxSurge), and " + need
 	case w.isServing:
@@ -243,7 +243,7 @@ func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding
 	}
 	obstacles := w.obstacles.Without(gang.ClusterReserved) // Drop this obstacle, because it is only a guess and the capacity estimate is more precise.
 	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles.Messages())
-	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, ownWays))
+	f.Advice = capacity.Advice(slices.Concat(x.surgeRemedies(w), account.Ways, ownRemedies))
 	if forQueue := volcano.Advice(obstacles.MostSpecific()); forQueue != "" && len(account.Exceeded) == 0 {
 		f.Advice = strings.TrimSuffix(forQueue+"; in addition, "+f.Advice, "; in addition, ")
 	}
@@ -252,13 +252,13 @@ func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding
 
 // deferToScheduler explains replicas for which the capacity estimate finds no shortage of nodes. The scheduler knows
 // more than the estimate, so the scheduler's reason comes first.
-func afterTheScheduler(set []pendingReplica, account capacity.Account, ownWays []string) (findings []Finding) {
+func deferToScheduler(set []pendingReplica, account capacity.Account, ownRemedies []string) (findings []Finding) {
 	for _, w := range set {
 		f := w.finding
 		f.Why = slices.Concat(f.Why, account.Why)
 		switch {
 		case len(account.Exceeded) > 0:
-			f.Advice = capacity.Advice(append([]string{f.Advice}, ownWays...))
+			f.Advice = capacity.Advice(append([]string{f.Advice}, ownRemedies...))
 		case !account.HasRoom, w.blamesQueue: // Keep the finding's existing advice.
 		case w.obstacles.Has(gang.TopologyConstraint):
 			f.Advice = "raise highestTierAllowed, use mode: soft, or free up nodes that are close to each other"
@@ -271,7 +271,7 @@ func afterTheScheduler(set []pendingReplica, account capacity.Account, ownWays [
 }
 
 // surgeRemedies suggests a rollout without a surge, if the new replica would fit once an old replica has stopped.
-func (x *explanation) surgeWays(w pendingReplica) []string {
+func (x *explanation) surgeRemedies(w pendingReplica) []string {
 	isReplaced := func(pod *corev1.Pod) bool {
 		return slices.ContainsFunc(w.replaced, func(old *corev1.Pod) bool { return old.Namespace == pod.Namespace && old.Name == pod.Name })
 	}
@@ -283,21 +283,21 @@ func (x *explanation) surgeWays(w pendingReplica) []string {
 
 // smallerModelRemedies suggests ways to shrink the model so that it fits. A replacement replica is needed whatever the
 // model's size, so the only suggestion for it is to cancel the node drain, if there is one.
-func (x *explanation) smallerWays(w pendingReplica, fewer []string) (ways []string) {
-	if w.standIn != nil && w.standIn.Reason == arbiter.WaitNodeDisruption {
+func (x *explanation) smallerModelRemedies(w pendingReplica, fewer []string) (remedies []string) {
+	if w.replacementWait != nil && w.replacementWait.Reason == arbiter.WaitNodeDisruption {
 		return nil
 	}
-	if w.standIn != nil {
-		return []string{"cancel the drain with kubectl uncordon " + w.standIn.For[0]}
+	if w.replacementWait != nil {
+		return []string{"cancel the drain with kubectl uncordon " + w.replacementWait.For[0]}
 	}
 	if len(w.fewest) > 0 && len(w.fewest) < len(w.pods) && x.Capacity.MayHaveRoom(w.fewest) {
 		var roles []string
 		for _, pod := range w.fewest {
 			roles = append(roles, pod.Labels[names.LabelRole]+": 1")
 		}
-		ways = append(ways, "start with fewer role replicas: set gangPolicy.minRoleReplicas to {"+strings.Join(slices.Compact(roles), ", ")+"}")
+		remedies = append(remedies, "start with fewer role replicas: set gangPolicy.minRoleReplicas to {"+strings.Join(slices.Compact(roles), ", ")+"}")
 	}
-	return append(ways, fewer...)
+	return append(remedies, fewer...)
 }
 
 // nodeAutoscaler returns the latest message from the Cluster Autoscaler or Karpenter about any of the Pods.

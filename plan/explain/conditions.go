@@ -94,7 +94,7 @@ func (x *explanation) conditions() []Finding {
 	case c == nil:
 	case c.Reason == workloadv1alpha1.ReasonRolloutStalled:
 		add(Finding{State: "rollout is not progressing", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
-	case c.Reason == workloadv1alpha1.ReasonScaledToZero && x.whyAsleep() == "": // A model that was scaled to zero for being idle needs no finding, because its rollout continues after the next cold start.
+	case c.Reason == workloadv1alpha1.ReasonScaledToZero && x.whyScaledToZero() == "": // A model that was scaled to zero for being idle needs no finding, because its rollout continues after the next cold start.
 		add(Finding{State: "rollout suspended at zero replicas", Why: []string{c.Message}, Advice: "scale up, or change the template again to end this rollout"})
 	}
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil &&

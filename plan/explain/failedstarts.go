@@ -65,7 +65,7 @@ func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	}
 	failure := badnodemoves.Suspect(record.Nodes, x.ms.Status.AvoidedNodes, failures)
 	f, blamesNode := failingNode(failure), !exitlog.IsUnrelatedToNode(errorOf(failure))
-	moveIt := "moves " + unit(r.ID) + " of " + r.Group.Name + " to another node"
+	moveIt := "moves " + describeUnit(r.ID) + " of " + r.Group.Name + " to another node"
 	switch {
 	case !modelinfo.LeavesFailingNodes(&x.ms.Spec):
 		if blamesNode {
@@ -236,7 +236,7 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 	if len(record.Moves) == 0 {
 		return nil
 	}
-	replica, last := unit(record.RoleID)+" of "+record.Group, record.Moves[len(record.Moves)-1]
+	replica, last := describeUnit(record.RoleID)+" of "+record.Group, record.Moves[len(record.Moves)-1]
 	f, errors := Finding{Subject: "Node", Names: badnodemoves.Nodes(record.Moves)}, errorsOfMoves(record.Moves...)
 	if record.State == workloadv1alpha1.ReasonMovingHasNotHelped {
 		f.State = "moving did not help"

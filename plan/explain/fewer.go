@@ -43,7 +43,7 @@ func (x *explanation) fewerGroups() []string {
 			edits = append(edits, scaler.Lower(groups*placed)...)
 		}
 	}
-	return asOneWay(edits)
+	return asOneRemedy(edits)
 }
 
 // placedSize returns how many ServingGroups are serving or fully scheduled, and how many replicas of each role have
@@ -52,12 +52,12 @@ func (x *explanation) placedSize() (groups int, inEachGroup map[string]int) {
 	inEachGroup = map[string]int{}
 	for i := range x.plan.Groups {
 		g := &x.plan.Groups[i]
-		if !g.Wanted || g.Surge || standInWait(g, "") != nil {
+		if !g.Wanted || g.Surge || replacementWait(g, "") != nil {
 			continue
 		}
 		placed, total := map[string]int{}, 0
 		for _, r := range g.Replicas {
-			if r.Complete && len(podstoschedule.OfReplica(r)) == 0 && standInWait(g, r.ID) == nil {
+			if r.Complete && len(podstoschedule.OfReplica(r)) == 0 && replacementWait(g, r.ID) == nil {
 				placed[r.Role]++
 				total++
 			}
@@ -87,7 +87,7 @@ func (x *explanation) fewerPods(s vllm.Snapshot) []string {
 	if placed == 0 || templates.Len() > 1 || hasOldPods {
 		return nil
 	}
-	return asOneWay(x.lowerReplicas(s.VLLMService.Spec.Replicas, placed))
+	return asOneRemedy(x.lowerReplicas(s.VLLMService.Spec.Replicas, placed))
 }
 
 func activePods(s vllm.Snapshot) []*corev1.Pod {
@@ -114,7 +114,7 @@ func (x *explanation) scalers() map[string]capacity.Scaler {
 	return ptr.Deref(x.Capacity, capacity.View{}).Scalers
 }
 
-func asOneWay(edits []string) []string {
+func asOneRemedy(edits []string) []string {
 	if len(edits) == 0 {
 		return nil
 	}

@@ -27,7 +27,7 @@ func anyOf(patterns ...string) *regexp.Regexp { return regexp.MustCompile(string
 
 // knownFailures lists the recognized problems, and the first match wins. An outdated driver comes first, because it
 // also makes an engine report that it has no GPU.
-var faults = []knownFailure{
+var knownFailures = []knownFailure{
 	{
 		message: anyOf(
 			`unsatisfied condition: cuda ?>=`,                                                       // Reported by NVIDIA's container toolkit.
@@ -131,7 +131,7 @@ var faults = []knownFailure{
 
 // addKnownFailures adds the recognized errors and the warning Events of unready Pods to the findings about those Pods
 // and their ServingGroups.
-func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
+func (x *explanation) addKnownFailures(findings []Finding, pods []*corev1.Pod) {
 	type subject struct{ kind, name string }
 	unready := map[subject][]*corev1.Pod{}
 	for _, pod := range sorted(pods) {
@@ -150,12 +150,12 @@ func (x *explanation) nameFaults(findings []Finding, pods []*corev1.Pod) {
 		for _, name := range f.Names {
 			own = append(own, unready[subject{f.Subject, name}]...)
 		}
-		x.addFaults(&findings[i], own, events)
+		x.addPodErrors(&findings[i], own, events)
 	}
 }
 
 // addPodErrors extends a finding with the errors in its Pods' statuses and Events.
-func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[string][]*corev1.Event) {
+func (x *explanation) addPodErrors(f *Finding, pods []*corev1.Pod, events map[string][]*corev1.Event) {
 	var messages []string
 	past := slices.Clone(f.Why)
 	for _, pod := range pods {
@@ -175,22 +175,22 @@ func (x *explanation) addFaults(f *Finding, pods []*corev1.Pod, events map[strin
 	if len(messages) == 0 { // The new Pod has not failed yet, so the only evidence is how its predecessor ended.
 		messages = past
 	}
-	nameFault(f, messages)
+	addKnownCause(f, messages)
 	x.quoteWarnings(f, warnings)
 }
 
 // addKnownCause adds the cause to a finding and replaces its advice if one of the messages matches a known failure.
-func nameFault(f *Finding, messages []string) {
-	for _, fault := range faults {
-		i := slices.IndexFunc(messages, fault.message.MatchString)
+func addKnownCause(f *Finding, messages []string) {
+	for _, known := range knownFailures {
+		i := slices.IndexFunc(messages, known.message.MatchString)
 		if i < 0 {
 			continue
 		}
-		cause := fault.cause
-		if !slices.ContainsFunc(f.Why, fault.message.MatchString) {
+		cause := known.cause
+		if !slices.ContainsFunc(f.Why, known.message.MatchString) {
 			cause += ": " + words.Printable(messages[i])
 		}
-		f.Why, f.Advice = append(slices.Clip(f.Why), cause), fault.advice
+		f.Why, f.Advice = append(slices.Clip(f.Why), cause), known.advice
 		return
 	}
 }

@@ -16,7 +16,7 @@ const leaderTimeout = time.Minute
 
 // managerFindings returns a finding if no manager is running as the leader, or if the manager has not processed obj's
 // latest spec yet.
-func operator(o Observed, obj metav1.Object, observedGeneration int64) []Finding {
+func managerFindings(o Observed, obj metav1.Object, observedGeneration int64) []Finding {
 	f := Finding{Subject: "Gangway", Advice: "check the Gangway Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway"}
 	hasHadLeader := o.Leader != nil && o.Leader.Spec.RenewTime != nil
 	hasNoLeader := o.Leader != nil && o.Leader.Spec.RenewTime == nil

@@ -17,7 +17,7 @@ import (
 // the evictionStrategy exceeds the number of replicas. Admission warns about that, but an autoscaler can lower the
 // replicas later, for example at the end of working hours.
 func (x *explanation) unreachableMinimums() []Finding {
-	if !x.holdsUpDrain() {
+	if !x.blocksNodeDrain() {
 		return nil
 	}
 	var why []string
@@ -42,7 +42,7 @@ func (x *explanation) unreachableMinimums() []Finding {
 
 // blocksNodeDrain reports whether the model is blocking a node drain. It checks for replacement replicas as well as
 // rejected evictions, because the record of a rejection expires soon after kubectl drain gives up.
-func (x *explanation) holdsUpDrain() bool {
+func (x *explanation) blocksNodeDrain() bool {
 	isRefused := func(d workloadv1alpha1.DrainStatus) bool { return len(d.Refused) > 0 }
 	awaitsEviction := func(g plan.GroupState) bool {
 		return slices.ContainsFunc(g.Waits, func(w action.Wait) bool { return w.Reason == arbiter.WaitEviction })

@@ -33,7 +33,7 @@ type explanation struct {
 
 func newExplanation(s state.Snapshot, o Observed) *explanation {
 	ms := s.ModelServing
-	s.Route.HTTPRoute = asWritten(s.Route.HTTPRoute, plan.Compute(s, o.Now).Sequences, ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady, ms.Generation)
+	s.Route.HTTPRoute = withPlannedUpdate(s.Route.HTTPRoute, plan.Compute(s, o.Now).Sequences, ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady, ms.Generation)
 	p := plan.Explain(s, o.Now)
 	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, plan: p, needsNewQuota: kueue.NeedsNewQuota(p.Status.Conditions)}
 }
@@ -50,16 +50,16 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	if !a.Healthy {
 		a.Summary = fmt.Sprintf("ModelServing %q is not Ready: %s", x.ms.Name, ready.Message)
 	}
-	if st := &x.plan.Status; st.ServingReplicas > st.AvailableReplicas || slices.ContainsFunc(x.plan.Groups, isUnreached) {
+	if st := &x.plan.Status; st.ServingReplicas > st.AvailableReplicas || slices.ContainsFunc(x.plan.Groups, hasPortMismatch) {
 		a.Summary += fmt.Sprintf("; %d of %d ServingGroups are serving", st.ServingReplicas, ptr.Deref(x.ms.Spec.Replicas, 1))
 	}
-	a.Summary += whyAwake(x.plan.Status.Conditions)
-	a.Findings = append(operator(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
+	a.Summary += whyNotScaledToZero(x.plan.Status.Conditions)
+	a.Findings = append(managerFindings(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
 	a.Findings = append(a.Findings, x.missingWeights("ModelServing", x.ms.Name, x.plan.Status.Conditions, s.Weights)...)
 	a.Findings = slices.Concat(a.Findings, overwritten("ModelServing", x.ms.Name, x.ms.Status.Conditions), x.conditions())
 	a.Findings = merge(slices.Concat(a.Findings, x.unreachableMinimums(), x.groups(), x.avoidedNodes()))
-	x.nameFaults(a.Findings, s.Pods)
-	a.Findings = append(a.Findings, otherModels("ModelServing", x.ms.Name, x.ms.Status.Conditions)...)
+	x.addKnownFailures(a.Findings, s.Pods)
+	a.Findings = append(a.Findings, fallbackAndAliasFindings("ModelServing", x.ms.Name, x.ms.Status.Conditions)...)
 	return a
 }
 

@@ -33,7 +33,7 @@ func (x *explanation) nodeFindings(pods []*corev1.Pod) (findings []Finding) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(byNode)) {
 		node, own := x.node(name), byNode[name]
-		f := cmp.Or(x.downNode(node, own), announcedEnd(node), x.unhealthyDevices(node, own), x.contestedGPUs(node, own))
+		f := cmp.Or(x.downNode(node, own), terminationNotice(node), x.unhealthyDevices(node, own), x.contestedGPUs(node, own))
 		if f == nil {
 			continue
 		}
@@ -102,7 +102,7 @@ func (x *explanation) downNode(node *corev1.Node, pods []*corev1.Pod) *Finding {
 	case ready == nil, ready.Status == corev1.ConditionTrue:
 		return nil
 	case nodestate.IsShuttingDown(node):
-		return &Finding{State: "shutting down", Why: []string{"the machine is shutting down, so its kubelet is stopping all Pods"}, Advice: checkRoom}
+		return &Finding{State: "shutting down", Why: []string{"the machine is shutting down, so its kubelet is stopping all Pods"}, Advice: checkCapacityAdvice}
 	case ready.Status == corev1.ConditionFalse:
 		return &Finding{State: "not Ready", Why: []string{"its kubelet reports: " + cmp.Or(ready.Message, ready.Reason)}, Advice: "check the node: " + describe}
 	default:
@@ -132,14 +132,14 @@ func isMarkedForItsNode(pod *corev1.Pod) bool {
 	return isMarked && containers != nil && containers.Status == corev1.ConditionTrue
 }
 
-const checkRoom = "check that other nodes have capacity for the replacements: kubectl gangway gpus"
+const checkCapacityAdvice = "check that other nodes have capacity for the replacements: kubectl gangway gpus"
 
-func announcedEnd(node *corev1.Node) *Finding {
+func terminationNotice(node *corev1.Node) *Finding {
 	notice := nodestate.Notice(node)
 	if notice == nil {
 		return nil
 	}
-	return &Finding{State: "about to be terminated", Why: []string{"the taint " + notice.Key + " is a termination notice"}, Advice: checkRoom}
+	return &Finding{State: "about to be terminated", Why: []string{"the taint " + notice.Key + " is a termination notice"}, Advice: checkCapacityAdvice}
 }
 
 // unhealthyDevices reports a node's unhealthy devices. Gangway does not act on them, because a device plugin or a DRA driver can mark

@@ -41,7 +41,7 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 	switch {
 	case pod != nil:
 		answer = x.existingPod(p, pod)
-		x.nameFaults(answer.Findings, s.Pods)
+		x.addKnownFailures(answer.Findings, s.Pods)
 		replica := x.groupOf(p).Replica(p.role, p.replica)
 		answer.Findings = slices.Concat(x.nodesOfReplicas(replica), answer.Findings, x.nodeOfUnproven(replica))
 		if f := x.recreated(p, pod, past); f != nil {
@@ -54,7 +54,7 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 		return Answer{}, false
 	default:
 		answer = x.missingPod(p, len(past) > 0)
-		x.nameFaults(answer.Findings, s.Pods)
+		x.addKnownFailures(answer.Findings, s.Pods)
 	}
 	answer.History = entries(x.history(p))
 	return answer, true
@@ -114,8 +114,8 @@ func (x *explanation) whyNotWanted(p position) string {
 	switch g := x.groupOf(p); {
 	case i < 0:
 		return fmt.Sprintf("the spec has no role %q", p.role)
-	case x.whyAsleep() != "":
-		return x.whyAsleep()
+	case x.whyScaledToZero() != "":
+		return x.whyScaledToZero()
 	case g == nil || !g.Wanted:
 		return fmt.Sprintf("spec.replicas is %d, which does not include ServingGroup %s", ptr.Deref(x.ms.Spec.Replicas, 1), p.group)
 	case p.index > int(roles[i].WorkerReplicas):
@@ -227,8 +227,8 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 		}
 		f.Advice = advice(problem)
 		a.Summary = fmt.Sprintf("Pod %q is %s, created %s ago", p.pod, f.State, age(pod.CreationTimestamp.Time))
-		if w, waits := x.groupWaiter(g, f, problem); waits && pod.Spec.NodeName == "" {
-			f = x.explainWaiters([]pendingReplica{w}, x.fewerGroups())[0]
+		if w, waits := x.pendingGroup(g, f, problem); waits && pod.Spec.NodeName == "" {
+			f = x.explainPending([]pendingReplica{w}, x.fewerGroups())[0]
 		}
 	}
 	a.Findings = []Finding{f}

@@ -56,7 +56,7 @@ func (x *explanation) recreated(p position, pod *state.Pod, past []*corev1.Event
 
 const (
 	// eventSlack is how long after a Pod's creation the Event about its predecessor's deletion can still be recorded.
-	slack = 5 * time.Second
+	eventSlack = 5 * time.Second
 	// replaceTime is the longest time that replacing a Pod is assumed to take, including the time for its containers to
 	// stop.
 	replaceTime = 15 * time.Minute
@@ -94,9 +94,9 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 func (x *explanation) recordedRecovery(p position, until time.Time) string {
 	for _, r := range x.ms.Status.Recoveries {
 		includesPod := r.Group == p.group && (r.RoleID == p.roleID || r.RoleID == "")
-		hadBegun := r.Count > 0 && !r.LastRecoveryTime.After(until.Add(slack))
+		hadBegun := r.Count > 0 && !r.LastRecoveryTime.After(until.Add(eventSlack))
 		if includesPod && hadBegun {
-			return fmt.Sprintf("it was deleted during a recovery of %s %s ago (status.recoveries)", unit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
+			return fmt.Sprintf("it was deleted during a recovery of %s %s ago (status.recoveries)", describeUnit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
 		}
 	}
 	return ""
@@ -117,7 +117,7 @@ func (x *explanation) recoveryEvent(group, roleID string, until time.Time) *core
 func (x *explanation) lastEvent(field string, until time.Time, reasons ...string) *corev1.Event {
 	found := selectEvents(x.Events, func(e *corev1.Event) bool {
 		isAboutField := x.isAboutModelServing(e) && e.InvolvedObject.FieldPath == field
-		isTooLate := firstTime(e).After(until.Add(slack))
+		isTooLate := firstTime(e).After(until.Add(eventSlack))
 		return isAboutField && slices.Contains(reasons, e.Reason) && !isTooLate
 	})
 	if len(found) == 0 {

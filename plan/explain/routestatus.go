@@ -10,7 +10,7 @@ import (
 // fallbackAndAliasFindings reports a gatewayRef.fallback that no model serves, and an alias whose models have different
 // access policies. The model is still Ready in both cases, so the summary mentions neither. The findings need no
 // advice, because the Gateway's messages include the fix.
-func otherModels(kind, name string, observed []metav1.Condition) (findings []Finding) {
+func fallbackAndAliasFindings(kind, name string, observed []metav1.Condition) (findings []Finding) {
 	add := func(conditionType string, problem metav1.ConditionStatus, state string) {
 		if c := meta.FindStatusCondition(observed, conditionType); c != nil && c.Status == problem {
 			findings = append(findings, Finding{Subject: kind, Names: []string{name}, State: state, Why: []string{c.Message}})

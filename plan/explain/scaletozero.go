@@ -10,7 +10,7 @@ import (
 
 // whyNotScaledToZero returns a suffix for the summary that says why a model that can scale to zero is still running. It
 // returns "" for a model that is scaled to zero, because the Ready condition already says so.
-func whyAwake(conditions []metav1.Condition) string {
+func whyNotScaledToZero(conditions []metav1.Condition) string {
 	switch c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep); {
 	case c == nil || c.Status != metav1.ConditionFalse:
 		return ""
@@ -23,7 +23,7 @@ func whyAwake(conditions []metav1.Condition) string {
 
 // whyScaledToZero returns why the ModelServing is scaled to zero, according to its Asleep condition. It returns "" if
 // that condition is not True.
-func (x *explanation) whyAsleep() string {
+func (x *explanation) whyScaledToZero() string {
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionAsleep); c != nil && c.Status == metav1.ConditionTrue {
 		return c.Message
 	}

@@ -34,7 +34,7 @@ func (x *explanation) groups() []Finding {
 		if f == nil {
 			continue
 		}
-		switch w, waits := x.groupWaiter(g, *f, problemOfGroup(g)); {
+		switch w, waits := x.pendingGroup(g, *f, problemOfGroup(g)); {
 		case waits:
 			waiters = append(waiters, w)
 		case g.Problem != nil:
@@ -43,7 +43,7 @@ func (x *explanation) groups() []Finding {
 			others = append(others, *f)
 		}
 	}
-	return slices.Concat(x.nodesOfReplicas(replicas...), x.explainWaiters(waiters, x.fewerGroups()), troubled, x.nodeOfUnproven(replicas...), others)
+	return slices.Concat(x.nodesOfReplicas(replicas...), x.explainPending(waiters, x.fewerGroups()), troubled, x.nodeOfUnproven(replicas...), others)
 }
 
 // group explains a ServingGroup. It returns nil if the group is in its desired state.
@@ -69,8 +69,8 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		}
 		f.Why = append(f.Why, x.problem(g))
 		f.Why = append(f.Why, x.recoveries(g)...)
-	case standInWait(g, "") != nil:
-		f.State, f.Why = describeStandIn(standInWait(g, ""))
+	case replacementWait(g, "") != nil:
+		f.State, f.Why = describeReplacement(replacementWait(g, ""))
 	case g.Outdated && g.RevisionName == x.plan.Status.UpdateRevision:
 		f.State = "earlier revision"
 		f.Why = append(f.Why, fmt.Sprintf("only some of its role replicas are at the desired revision %s", g.RevisionName))
@@ -87,7 +87,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	default:
 		return nil
 	}
-	if isUnreached(*g) {
+	if hasPortMismatch(*g) {
 		f.Why = append(f.Why, "it receives no requests: its Pods use a different port than the Service, and only Gangway's own Gateway can call each Pod on its own port")
 	}
 	f.Next = append(f.Next, x.steps(g, g.Waits)...)
@@ -103,7 +103,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 
 // replacementWait returns what a replacement replica is waiting for, or nil if the role replica is not a replacement.
 // An empty roleID refers to the whole group.
-func standInWait(g *plan.GroupState, roleID string) *action.Wait {
+func replacementWait(g *plan.GroupState, roleID string) *action.Wait {
 	for i, w := range g.Waits {
 		if (w.Reason == arbiter.WaitEviction || w.Reason == arbiter.WaitNodeDisruption) && w.RoleID == roleID {
 			return &g.Waits[i]
@@ -113,7 +113,7 @@ func standInWait(g *plan.GroupState, roleID string) *action.Wait {
 }
 
 // describeReplacement returns the state to show for a serving replacement replica, and the reason why it was added.
-func describeStandIn(w *action.Wait) (state string, why []string) {
+func describeReplacement(w *action.Wait) (state string, why []string) {
 	if w.Reason == arbiter.WaitEviction {
 		return "added for a drain", []string{"an eviction was rejected to keep the minimum available, and the model sets maxSurge"}
 	}
@@ -122,16 +122,16 @@ func describeStandIn(w *action.Wait) (state string, why []string) {
 
 // hasPortMismatch reports whether a group is available but does not serve. The only possible cause is that its Pods use
 // a different port than the Service.
-func isUnreached(g plan.GroupState) bool { return g.Available && g.ActivePods > 0 && !g.Serving }
+func hasPortMismatch(g plan.GroupState) bool { return g.Available && g.ActivePods > 0 && !g.Serving }
 
 func (x *explanation) whyUnwanted(g *plan.GroupState) string {
-	if why := x.whyAsleep(); why != "" {
+	if why := x.whyScaledToZero(); why != "" {
 		return why
 	}
-	isOusted := func(r workloadv1alpha1.RemovalStatus) bool {
+	isReplaced := func(r workloadv1alpha1.RemovalStatus) bool {
 		return r.Group == g.Name && r.Reason == arbiter.ReasonReplacement
 	}
-	if slices.ContainsFunc(x.plan.Status.Removals, isOusted) {
+	if slices.ContainsFunc(x.plan.Status.Removals, isReplaced) {
 		return writeReasons[arbiter.ReasonReplacement]
 	}
 	if replicas := ptr.Deref(x.ms.Spec.Replicas, 1); x.ms.Status.SurgeReplicas == 0 {
@@ -211,7 +211,7 @@ func (x *explanation) recoveries(g *plan.GroupState) []string {
 		if r.Group != g.Name || r.Count == 0 {
 			continue
 		}
-		message := fmt.Sprintf("%s was recreated %s ago after a failure", unit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
+		message := fmt.Sprintf("%s was recreated %s ago after a failure", describeUnit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
 		if r.Count > 1 {
 			message += fmt.Sprintf(", the %s in a row", nth(r.Count))
 		}
@@ -228,7 +228,7 @@ func (x *explanation) recoveries(g *plan.GroupState) []string {
 
 // describeUnit returns how a message about a ServingGroup refers to one of its role replicas or, if roleID is "", to
 // the group itself.
-func unit(roleID string) string {
+func describeUnit(roleID string) string {
 	if roleID == "" {
 		return "the ServingGroup"
 	}

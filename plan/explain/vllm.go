@@ -37,8 +37,8 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		return deleting(aiinfrav1alpha1.VLLMServiceKind, v, len(s.Pods), o.Now)
 	}
 	writes := vllm.Compute(s, o.Now).Sequences
-	s.Route.HTTPRoute = asWritten(s.Route.HTTPRoute, writes, v.Status.Conditions, aiinfrav1alpha1.ConditionRouteReady, v.Generation)
-	s.Deployment = asWritten(s.Deployment, writes, v.Status.Conditions, aiinfrav1alpha1.ConditionDeploymentReady, v.Generation)
+	s.Route.HTTPRoute = withPlannedUpdate(s.Route.HTTPRoute, writes, v.Status.Conditions, aiinfrav1alpha1.ConditionRouteReady, v.Generation)
+	s.Deployment = withPlannedUpdate(s.Deployment, writes, v.Status.Conditions, aiinfrav1alpha1.ConditionDeploymentReady, v.Generation)
 	p := vllm.Compute(s, o.Now)
 	if ready := meta.FindStatusCondition(v.Status.Conditions, aiinfrav1alpha1.ConditionReady); isOverwritten(ready, v.Status.Conditions) {
 		meta.SetStatusCondition(&p.Status.Conditions, *ready)
@@ -51,8 +51,8 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	if !a.Healthy {
 		a.Summary = fmt.Sprintf("VLLMService %q is not Ready: %s", v.Name, p.Status.Message)
 	}
-	a.Summary += whyAwake(p.Status.Conditions)
-	a.Findings = append(operator(o, v, v.Status.ObservedGeneration), overwritten("VLLMService", v.Name, v.Status.Conditions)...)
+	a.Summary += whyNotScaledToZero(p.Status.Conditions)
+	a.Findings = append(managerFindings(o, v, v.Status.ObservedGeneration), overwritten("VLLMService", v.Name, v.Status.Conditions)...)
 	a.Findings = append(a.Findings, hungEngines("VLLMService", v.Name, p.Status.Conditions, describeSequence(p.Sequences, "recovery"))...)
 	a.Findings = append(a.Findings, x.missingWeights("VLLMService", v.Name, p.Status.Conditions, s.Weights)...)
 	a.Findings = append(a.Findings, failingDeployment(v, &p.Status, o.Now)...)
@@ -90,8 +90,8 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	}
 	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
 	a.Findings = append(a.Findings, x.pastTimeout(s)...)
-	x.nameFaults(a.Findings, s.Pods)
-	a.Findings = append(a.Findings, otherModels("VLLMService", v.Name, v.Status.Conditions)...)
+	x.addKnownFailures(a.Findings, s.Pods)
+	a.Findings = append(a.Findings, fallbackAndAliasFindings("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
 }
 
@@ -120,7 +120,7 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	var waiters []pendingReplica
 	for _, pod := range sorted(s.Pods) {
 		f, isReady := x.podFinding(pod)
-		switch w, waits := x.podWaiter(s, pod, f); {
+		switch w, waits := x.pendingPod(s, pod, f); {
 		case (&state.Pod{Pod: pod}).IsFinished() && kueuepod.Eviction(pod) == "":
 			finished = append(finished, pod)
 		case isReady, isInQueue(s, pod):
@@ -133,7 +133,7 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 	if len(finished) > 0 {
 		findings = append(findings, finishedPodsFinding(finished, cleanup))
 	}
-	return slices.Concat(x.gatedPods(s, s.Pods), x.explainWaiters(waiters, x.fewerPods(s)), findings)
+	return slices.Concat(x.gatedPods(s, s.Pods), x.explainPending(waiters, x.fewerPods(s)), findings)
 }
 
 // finishedPodsFinding returns a single finding for all Pods that their nodes have rejected or evicted. It takes the
@@ -165,11 +165,11 @@ func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, kn
 		}
 		if isInQueue(s, pod) {
 			answer.Findings = x.gatedPods(s, []*corev1.Pod{pod})
-		} else if w, waits := x.podWaiter(s, pod, answer.Findings[0]); waits {
-			answer.Findings = x.explainWaiters([]pendingReplica{w}, x.fewerPods(s))
+		} else if w, waits := x.pendingPod(s, pod, answer.Findings[0]); waits {
+			answer.Findings = x.explainPending([]pendingReplica{w}, x.fewerPods(s))
 		}
 	}
-	x.nameFaults(answer.Findings, s.Pods)
+	x.addKnownFailures(answer.Findings, s.Pods)
 	named := slices.DeleteFunc(slices.Clone(s.Pods), func(pod *corev1.Pod) bool { return pod.Name != name })
 	answer.Findings = append(x.nodesOfDeployment(named, s.Pods), answer.Findings...)
 	if !exists {

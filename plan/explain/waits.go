@@ -30,7 +30,7 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 		var units []string
 		for _, other := range waits[i:] {
 			if same(other) {
-				units = append(units, unit(other.RoleID))
+				units = append(units, describeUnit(other.RoleID))
 			}
 		}
 		words, waitsFor := waitWords[w.Reason], list(w.For)

@@ -36,6 +36,6 @@ func (x *explanation) missingWeights(kind, name string, conditions []metav1.Cond
 			pods = append(pods, job.JobPod)
 		}
 	}
-	x.addFaults(&f, pods, podstate.EventsByPod(x.Events))
+	x.addPodErrors(&f, pods, podstate.EventsByPod(x.Events))
 	return []Finding{f}
 }

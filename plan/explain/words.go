@@ -85,10 +85,10 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 
 // problemHelp describes how a problem gets resolved. waitsFor is what resolves it without the user, and advice is what
 // the user can do.
-type help struct{ waitsFor, advice string }
+type problemHelp struct{ waitsFor, advice string }
 
 // problems maps each condition reason to its help text. docs/status.md explains the same reasons.
-var problems = map[string]help{
+var problems = map[string]problemHelp{
 	workloadv1alpha1.ReasonInvalidSpec:          {advice: "correct the field shown in the message"},
 	workloadv1alpha1.ReasonNameConflict:         {advice: "delete or rename one of the two objects"},
 	workloadv1alpha1.ReasonCreateFailed:         {advice: "fix the problem that the API server reports"},

@@ -116,7 +116,7 @@ type Problem struct {
 
 // extraWait is how long the simulation waits, in addition to progressDeadlineSeconds, for a decision that depends on
 // time. It exceeds the planner's longest timers, which are the 10-minute timers for recoveries.
-const patience = 15 * time.Minute
+const extraWait = 15 * time.Minute
 
 // Run returns the forecast for a change, without modifying its input. It returns an error if the controllers would
 // never stop changing objects.
@@ -199,7 +199,7 @@ func (s *simulation) plan() (recorded, done bool) {
 		changed, s.lastChange = true, s.now
 	}
 	spec := &s.modelServing.Spec
-	wait := patience + (time.Duration(ptr.Deref(spec.Template.ProgressDeadlineSeconds, 1800))+time.Duration(spec.MinReadySeconds))*time.Second
+	wait := extraWait + (time.Duration(ptr.Deref(spec.Template.ProgressDeadlineSeconds, 1800))+time.Duration(spec.MinReadySeconds))*time.Second
 	switch {
 	case changed:
 		s.now = s.now.Add(stepTime)

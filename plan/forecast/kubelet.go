@@ -106,7 +106,7 @@ func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
 
 // undisruptedNode returns a node name for new Pods. It skips the names of real nodes that are being terminated or are
 // lost, because Pods on those nodes would get replacement replicas.
-func (c *cluster) stayingNode() string {
+func (c *cluster) undisruptedNode() string {
 	for i := 0; ; i++ {
 		name := "node-" + strconv.Itoa(i)
 		if node := c.observed.Nodes[name]; node == nil || !nodestate.IsDisrupted(node) {
@@ -120,7 +120,7 @@ func (c *cluster) stayingNode() string {
 func (c *cluster) start(pod *corev1.Pod) *corev1.Pod {
 	started := *pod
 	if started.Spec.NodeName == "" {
-		started.Spec.NodeName = c.stayingNode()
+		started.Spec.NodeName = c.undisruptedNode()
 	}
 	at := c.timestamp()
 	condition := func(t corev1.PodConditionType, status corev1.ConditionStatus, since metav1.Time) corev1.PodCondition {

@@ -50,17 +50,17 @@ type pattern struct {
 	duration time.Duration
 	// byGroup is true if the pattern advances through ServingGroups, and false if it advances through role replicas.
 	byGroup bool
-	pools   map[string]window
+	pools   map[string]ordinalRange
 }
 
 // ordinalRange holds the lowest and highest ordinals that one period of a pattern writes to in a pool (the groups, or
 // one role's replicas in a group). stride is how much the ordinals decrease with each period.
-type window struct{ lowest, highest, stride int }
+type ordinalRange struct{ lowest, highest, stride int }
 
 // findPattern returns the pattern that the last rounds form. ok is false unless they repeat the previous rounds with
 // lower ordinals.
 func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
-	p = pattern{rounds: last, duration: last[len(last)-1].time.Sub(previous[len(last)-1].time), byGroup: byGroup, pools: map[string]window{}}
+	p = pattern{rounds: last, duration: last[len(last)-1].time.Sub(previous[len(last)-1].time), byGroup: byGroup, pools: map[string]ordinalRange{}}
 	for i := range last {
 		was, is := previous[i].step, last[i].step
 		sameCapacity := was.Available == is.Available && was.Serving == is.Serving && slices.Equal(was.WaitsFor, is.WaitsFor)
@@ -85,9 +85,9 @@ func (p pattern) add(was, is action.Action) bool {
 	expected.Name = strings.Replace(expected.Name, from.name(), to.name(), 1)
 	w, seen := p.pools[to.pool]
 	if !seen {
-		w = window{to.ordinal, to.ordinal, from.ordinal - to.ordinal}
+		w = ordinalRange{to.ordinal, to.ordinal, from.ordinal - to.ordinal}
 	}
-	p.pools[to.pool] = window{min(w.lowest, to.ordinal), max(w.highest, to.ordinal), w.stride}
+	p.pools[to.pool] = ordinalRange{min(w.lowest, to.ordinal), max(w.highest, to.ordinal), w.stride}
 	return expected == NewWrite(is) && w.stride == from.ordinal-to.ordinal
 }
 

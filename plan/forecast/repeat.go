@@ -27,7 +27,7 @@ const maxPeriod = 64
 
 // verifiedPeriods is how many periods the planner itself must produce after a replay. One is not enough, because the
 // first period may only carry out earlier decisions.
-const checked = 2
+const verifiedPeriods = 2
 
 // repeat looks for a pattern in the latest rounds, and replays it to skip the plans that would only repeat it.
 func (s *simulation) repeat() {
@@ -72,17 +72,17 @@ func (s *simulation) lastPattern(period int, byGroup bool) (p pattern, ok bool) 
 // follow replays a pattern for an increasing number of periods at a time, as long as the planner confirms each replay.
 // It reports whether the simulation advanced at all.
 func (s *simulation) follow(p pattern) (advanced bool) {
-	room := s.room(p) - 1 // Subtract one period, because a plan can already begin the next one.
-	for n := 4; room > checked; n *= 4 {
-		n = min(n, room-checked)
+	remaining := s.repeatablePeriods(p) - 1 // Subtract one period, because a plan can already begin the next one.
+	for n := 4; remaining > verifiedPeriods; n *= 4 {
+		n = min(n, remaining-verifiedPeriods)
 		next := s.fork()
 		next.replay(p, n)
-		for i := range checked {
+		for i := range verifiedPeriods {
 			if !next.continues(p, n+1+i) {
 				return advanced
 			}
 		}
-		*s, room, advanced = *next, room-n-checked, true
+		*s, remaining, advanced = *next, remaining-n-verifiedPeriods, true
 		p, _ = s.lastPattern(len(p.rounds), p.byGroup)
 	}
 	return advanced
@@ -90,7 +90,7 @@ func (s *simulation) follow(p pattern) (advanced bool) {
 
 // repeatablePeriods returns how many more periods of a pattern would affect only ServingGroups or role replicas that
 // are identical to each other.
-func (s *simulation) room(p pattern) int {
+func (s *simulation) repeatablePeriods(p pattern) int {
 	pods := map[unit][]*corev1.Pod{}
 	for _, pod := range s.pods.list {
 		if u, ok := unitOf(pod, p.byGroup); ok {

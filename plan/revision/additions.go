@@ -31,8 +31,8 @@ func valuesOf(role workloadv1alpha1.Role) sets.Set[string] {
 func addValues(values sets.Set[string], path string, node any) {
 	switch node := node.(type) {
 	case map[string]any:
-		for key, member := range node {
-			addValues(values, path+"."+key, member)
+		for key, value := range node {
+			addValues(values, path+"."+key, value)
 		}
 	case []any:
 		for _, item := range node {

@@ -31,7 +31,7 @@ type edit struct {
 }
 
 // earlierRevision is an existing revision that an edited spec is compared with.
-type earlier struct {
+type earlierRevision struct {
 	// stored is the template that the revision's Pods use. today is the template that this release's plugins produce
 	// from the revision's source.
 	stored, today Template
@@ -40,12 +40,12 @@ type earlier struct {
 
 // readEarlier decodes a revision, and completes its source with this release's plugins. If the revision cannot be
 // decoded, the result has no roles.
-func readEarlier(rev *appsv1.ControllerRevision) earlier {
+func readEarlier(rev *appsv1.ControllerRevision) earlierRevision {
 	stored, err := Decode(rev)
 	if err != nil {
-		return earlier{}
+		return earlierRevision{}
 	}
-	e := earlier{stored: stored, today: stored, source: lastSource(rev, stored)}
+	e := earlierRevision{stored: stored, today: stored, source: lastSource(rev, stored)}
 	e.today.Roles = nil
 	for _, written := range e.source.Roles {
 		e.today.Roles = append(e.today.Roles, canonicalRole(new(e.source.Complete(written))))
@@ -94,7 +94,7 @@ func (e edit) keepsRevision(rev *appsv1.ControllerRevision) bool {
 // template returns the template for a new revision. It uses this release's defaults, except in the roles whose Pods are
 // not recreated.
 func (e edit) template(owned []*appsv1.ControllerRevision) Template {
-	var running []earlier
+	var running []earlierRevision
 	for _, rev := range e.running(owned) {
 		running = append(running, readEarlier(rev))
 	}
@@ -113,7 +113,7 @@ func (e edit) template(owned []*appsv1.ControllerRevision) Template {
 	return e.today
 }
 
-func (e edit) templateByRole(running []earlier, isInPlace bool) Template {
+func (e edit) templateByRole(running []earlierRevision, isInPlace bool) Template {
 	// Later entries overwrite earlier ones. A role that needs no new image is therefore preferred, and among those, the
 	// role from the update revision.
 	roles := map[string]workloadv1alpha1.Role{}
@@ -135,7 +135,7 @@ func (e edit) templateByRole(running []earlier, isInPlace bool) Template {
 
 // keptRoles returns the stored templates of the roles that the edit does not change. If takesImages is true, it also
 // returns the roles in which only the images change, with the new images.
-func (e edit) keptRoles(before earlier, takesImages bool) map[string]workloadv1alpha1.Role {
+func (e edit) keptRoles(before earlierRevision, takesImages bool) map[string]workloadv1alpha1.Role {
 	kept := map[string]workloadv1alpha1.Role{}
 	for i := range e.today.Roles {
 		name := e.today.Roles[i].Name

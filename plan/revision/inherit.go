@@ -17,7 +17,7 @@ import (
 // not store them. On new revisions, its value is nothingInherited.
 const (
 	annotationInherited = "gangway.dev/inherited"
-	nothing             = "{}"
+	nothingInherited    = "{}"
 )
 
 type inherited struct {
@@ -50,7 +50,7 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 			in.SchedulerName = ms.Spec.SchedulerName
 		}
 		raw, err := json.Marshal(in)
-		inheritsSomething := err == nil && string(raw) != nothing
+		inheritsSomething := err == nil && string(raw) != nothingInherited
 		if inheritsSomething && r.Annotations[annotationInherited] == "" {
 			all[i] = r.DeepCopy()
 			metav1.SetMetaDataAnnotation(&all[i].ObjectMeta, annotationInherited, string(raw))
@@ -63,7 +63,7 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 // annotation.
 func (d *data) addInherited(rev *appsv1.ControllerRevision) {
 	raw := rev.Annotations[annotationInherited]
-	if raw == "" || raw == nothing {
+	if raw == "" || raw == nothingInherited {
 		return
 	}
 	var in inherited
@@ -74,5 +74,5 @@ func (d *data) addInherited(rev *appsv1.ControllerRevision) {
 
 func sameBytes(a, b *appsv1.ControllerRevision) bool {
 	return bytes.Equal(a.Data.Raw, b.Data.Raw) &&
-		cmp.Or(a.Annotations[annotationInherited], nothing) == cmp.Or(b.Annotations[annotationInherited], nothing)
+		cmp.Or(a.Annotations[annotationInherited], nothingInherited) == cmp.Or(b.Annotations[annotationInherited], nothingInherited)
 }

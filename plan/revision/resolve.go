@@ -92,7 +92,7 @@ func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 		TypeMeta: metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "ControllerRevision"},
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:       ms.Namespace,
-			Annotations:     map[string]string{annotationRoleReplicas: string(replicas), annotationInherited: nothing},
+			Annotations:     map[string]string{annotationRoleReplicas: string(replicas), annotationInherited: nothingInherited},
 			OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
 		},
 		Data: runtime.RawExtension{Raw: stored},

@@ -58,11 +58,11 @@ func (s source) storedData(content []byte) ([]byte, error) {
 	if s.written == nil {
 		return sortKeys(content)
 	}
-	members := map[string]json.RawMessage{"source": s.written}
-	if err := json.Unmarshal(content, &members); err != nil {
+	fields := map[string]json.RawMessage{"source": s.written}
+	if err := json.Unmarshal(content, &fields); err != nil {
 		return nil, fmt.Errorf("add the source to the template: %w", err)
 	}
-	all, err := canonicalJSON(members)
+	all, err := canonicalJSON(fields)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.Controll
 	// Earlier releases accepted the vllm and sglang plugins as unknown plugins, and ignored them. The status that they
 	// wrote maps exactly this spec to a revision without the plugins. In contrast, a user who adds a plugin now has a
 	// spec that no manager has planned yet.
-	isObserved := wasPlanned(ms) || wasHeldByEarlierRelease(ms)
+	isObserved := wasPlanned(ms) || wasRejectedByEarlierRelease(ms)
 	ignoresPlugins := func(r *appsv1.ControllerRevision) bool {
 		return isObserved && r.Name == inUse && Equal(r, &appsv1.ControllerRevision{Data: runtime.RawExtension{Raw: s.plain}})
 	}
@@ -89,7 +89,7 @@ func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.Controll
 // the Available condition unchanged.
 func wasPlanned(ms *workloadv1alpha1.ModelServing) bool {
 	planned := ms.Status.ObservedGeneration
-	if available := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionAvailable); isHeld(ms) && available != nil {
+	if available := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionAvailable); isRejected(ms) && available != nil {
 		planned = available.ObservedGeneration
 	}
 	return ms.Generation > 0 && planned == ms.Generation
@@ -97,13 +97,13 @@ func wasPlanned(ms *workloadv1alpha1.ModelServing) bool {
 
 // wasRejectedByEarlierRelease reports whether a spec is rejected as invalid, and the model was last planned by a
 // release that ignored the plugins. Such a release did not record a lastServedRevision for an available model.
-func wasHeldByEarlierRelease(ms *workloadv1alpha1.ModelServing) bool {
+func wasRejectedByEarlierRelease(ms *workloadv1alpha1.ModelServing) bool {
 	hasLastServed := func(r workloadv1alpha1.RoleStatus) bool { return r.LastServedRevision != "" }
 	recordsLastServed := ms.Status.LastServedRevision != "" || slices.ContainsFunc(ms.Status.Roles, hasLastServed)
-	return isHeld(ms) && ms.Status.AvailableReplicas > 0 && !recordsLastServed
+	return isRejected(ms) && ms.Status.AvailableReplicas > 0 && !recordsLastServed
 }
 
-func isHeld(ms *workloadv1alpha1.ModelServing) bool {
+func isRejected(ms *workloadv1alpha1.ModelServing) bool {
 	ready := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionReady)
 	return ready != nil && ready.Reason == workloadv1alpha1.ReasonInvalidSpec && ready.ObservedGeneration == ms.Generation
 }

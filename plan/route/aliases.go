@@ -40,7 +40,7 @@ func withOldNames(in Input) Input {
 		Models: offer.Models, Aliases: offer.Aliases, AwaitsWeights: in.AwaitsWeights,
 		Routed: routedNames(in), RoutedAliases: modelinfo.RoutedAliases(in.HTTPRoute, in.Owner.UID),
 	}
-	r.Dropped = slices.DeleteFunc(slices.Concat(r.Routed, in.past.Record.Models), func(name string) bool {
+	r.Dropped = slices.DeleteFunc(slices.Concat(r.Routed, in.previous.Record.Models), func(name string) bool {
 		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
 		return name == hostownership.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
 	})

@@ -19,31 +19,31 @@ import (
 // Claim returns the host and model names that the object asks for, in the form in which other objects' plans compare
 // them. in.Ref must not be nil.
 func (in Input) Claim() Claim {
-	past := in.past
-	past.Routed, past.RoutedWeights = routedNames(in), routedWeights(in)
+	previous := in.previous
+	previous.Routed, previous.RoutedWeights = routedNames(in), routedWeights(in)
 	return Claim{
 		Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels,
-		past: &past, hasServerReport: hasServerReport(in), carrier: sharedalias.Carry(in.offer()),
+		previous: &previous, hasServerReport: hasServerReport(in), carrier: sharedalias.Carry(in.offer()),
 	}
 }
 
 // previousStateOf reads from an object's status which model names it already holds on the host that it asks for now,
 // and whether it was rejected because of a conflict.
-func pastOf(tenure Tenure, record *hostownership.Record, observed []metav1.Condition, generation int64) (past hostownership.PreviousState) {
+func previousStateOf(tenure Tenure, record *hostownership.Record, observed []metav1.Condition, generation int64) (previous hostownership.PreviousState) {
 	ready := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
 	switch {
 	case tenure.Joining:
-		return past
+		return previous
 	case record != nil:
-		past.Record = *record
+		previous.Record = *record
 	case ready != nil:
 		// The status comes from a release without status.host, so the HTTPRoute shows which names the object holds. A
 		// route that the listener has not accepted does not hold any names.
-		past.Unrecorded = ready.Reason != string(NotAllowedByListener) && ready.Reason != string(HostnameMismatch)
+		previous.Unrecorded = ready.Reason != string(NotAllowedByListener) && ready.Reason != string(HostnameMismatch)
 	}
-	past.Refused = ready != nil && ready.Reason == workloadv1alpha1.ReasonHostConflict
-	past.ChangedSinceRefusal = past.Refused && ready.ObservedGeneration < generation
-	return past
+	previous.Refused = ready != nil && ready.Reason == workloadv1alpha1.ReasonHostConflict
+	previous.ChangedSinceRefusal = previous.Refused && ready.ObservedGeneration < generation
+	return previous
 }
 
 // routedNames returns the model names that the object's HTTPRoute currently matches. It returns nil unless the object
@@ -80,9 +80,9 @@ func HostOwner(claims []Claim) Claim {
 	)
 	precedence := func(c Claim) int {
 		switch {
-		case c.past == nil || !c.past.Record.Admitted:
+		case c.previous == nil || !c.previous.Record.Admitted:
 			return notAdmitted
-		case len(c.past.Record.AdmittedBy) > 0:
+		case len(c.previous.Record.AdmittedBy) > 0:
 			return guest
 		}
 		return ofFirstNamespace
@@ -104,7 +104,7 @@ func (c Claim) wants() []string {
 
 // allocateHost returns the model names that the object gets on its host. If the object does not get all that it asks
 // for, it also returns the competing claim.
-func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation, rival *Claim) {
+func allocateHost(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation, competitor *Claim) {
 	claims := []Claim{in.Claim()}
 	for _, c := range in.Claims {
 		if competes(c, *in.Ref, listener) {
@@ -113,7 +113,7 @@ func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation
 	}
 	slices.SortStableFunc(claims, compareAge)
 	// Claims that a caller built itself do not say which names they already hold, so only their order can decide.
-	hasPasts := !slices.ContainsFunc(claims, func(c Claim) bool { return c.past == nil })
+	hasPreviousStates := !slices.ContainsFunc(claims, func(c Claim) bool { return c.previous == nil })
 	canShare := !ignoresWeights(in)
 	all := make([]hostownership.HostClaim, len(claims))
 	for i := range claims {
@@ -125,15 +125,15 @@ func share(in Input, listener *gatewayv1.Listener) (got hostownership.Allocation
 		if canShare {
 			all[i].Offer = sharedalias.Of(c)
 		}
-		if hasPasts {
-			all[i].PreviousState = *c.past
+		if hasPreviousStates {
+			all[i].PreviousState = *c.previous
 		}
 	}
 	got = hostownership.Allocate(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
 	if got.Conflict != nil {
-		rival = &claims[got.Conflict.Competitor]
+		competitor = &claims[got.Conflict.Competitor]
 	}
-	return got, rival
+	return got, competitor
 }
 
 // competes reports whether claim c could receive requests that are meant for ref, because it is attached to the same
@@ -149,17 +149,17 @@ func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
 // keptRecord returns status.host for when the host's names cannot be allocated, for example because the Gateway is
 // missing. The object keeps the names that it still asks for, so a missing Gateway does not release them.
 func keptRecord(in Input) hostownership.Record {
-	record, wants := *in.past.Record.DeepCopy(), in.Claim().wants()
+	record, wants := *in.previous.Record.DeepCopy(), in.Claim().wants()
 	dropped := func(name string) bool { return !slices.Contains(wants, name) }
 	record.Models, record.Standby = slices.DeleteFunc(record.Models, dropped), slices.DeleteFunc(record.Standby, dropped)
 	return record
 }
 
 // conflictMessage describes a conflict over a host or model name, and how to fix it.
-func conflictMessage(in Input, c *hostownership.Conflict, rival Claim) string {
+func conflictMessage(in Input, c *hostownership.Conflict, competitor Claim) string {
 	host := fmt.Sprintf("host %q on listener %q of Gateway %s/%s", in.Ref.Host, in.Ref.SectionName, in.Ref.Namespace, in.Ref.Name)
-	other, field := holder(in, rival), "models"
-	if !strings.EqualFold(rival.Ref.Host, in.Ref.Host) {
+	other, field := describeHolder(in, competitor), "models"
+	if !strings.EqualFold(competitor.Ref.Host, in.Ref.Host) {
 		other += ", whose host overlaps with it"
 	}
 	if in.aliases[c.Name] != "" {
@@ -175,14 +175,14 @@ func conflictMessage(in Input, c *hostownership.Conflict, rival Claim) string {
 	case c.Kind == hostownership.AboutToShare:
 		return fmt.Sprintf("model %q on %s will be shared once the HTTPRoute of %s lists it as an alias with a weight", c.Name, host, other)
 	}
-	wayOut := "use another name in gatewayRef." + field
+	remedy := "use another name in gatewayRef." + field
 	if c.Kind == hostownership.StandsBy {
-		wayOut = "remove the name from that object to move it to this one, or " + wayOut
+		remedy = "remove the name from that object to move it to this one, or " + remedy
 	}
-	if how := howToShare(in, rival, c.Name); how != "" {
-		wayOut += "; " + how
+	if how := howToShare(in, competitor, c.Name); how != "" {
+		remedy += "; " + how
 	}
-	return fmt.Sprintf("model %q on %s is already served by %s; %s", c.Name, host, other, wayOut)
+	return fmt.Sprintf("model %q on %s is already served by %s; %s", c.Name, host, other, remedy)
 }
 
 // compareAge orders claims by how long they have claimed the host (see Tenure), then by the creation time, namespace,
@@ -206,7 +206,7 @@ func compareAge(a, b Claim) int {
 // describeHolder describes, for a conflict message, the other object that holds a host or model name. It names that
 // object only if it is in the same namespace, because readers of this status may not be allowed to read other
 // namespaces.
-func holder(in Input, other Claim) string {
+func describeHolder(in Input, other Claim) string {
 	rank := "older"
 	if in.Owner.Created.Before(&other.Owner.Created) {
 		rank = "incumbent"

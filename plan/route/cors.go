@@ -43,14 +43,14 @@ func corsFilters(in Input) []gatewayv1.HTTPRouteFilter {
 		filter.ExposeHeaders = listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, clientHeaders...)
 	}
 	if in.weight != nil || in.fallback != "" {
-		filter.ExposeHeaders = withAnswerHeader(filter.ExposeHeaders)
+		filter.ExposeHeaders = withRespondingModelHeader(filter.ExposeHeaders)
 	}
 	return []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: filter}}
 }
 
 // withRespondingModelHeader adds the header that names the responding model to the exposed headers, so that web pages
 // can read it. It leaves the list unchanged if the list already covers that header or is full.
-func withAnswerHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeaderName {
+func withRespondingModelHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeaderName {
 	coversIt := func(name gatewayv1.HTTPHeaderName) bool {
 		return name == "*" || strings.EqualFold(string(name), modelrouting.RespondingModelHeader)
 	}

@@ -91,18 +91,18 @@ func decide(in Input) Output {
 		return notReady(in, reason, message, 0, deleteRoute(in), service)
 	case NotAllowedByListener, HostnameMismatch:
 		// The Gateway can accept the route at any moment, so the route must not contain names that other objects hold.
-		got, _ := share(in, resolution.Listener)
+		got, _ := allocateHost(in, resolution.Listener)
 		put, _ := sharedRouteActions(in, got)
 		return notReady(in, reason, message, 0, service, put)
 	}
 
-	got, rival := share(in, resolution.Listener)
+	got, competitor := allocateHost(in, resolution.Listener)
 	put, ready := sharedRouteActions(in, got)
 	switch {
-	case rival != nil && got.Conflict.Kind == hostownership.AboutToShare:
-		ready = waiting(conflictMessage(in, got.Conflict, *rival))
-	case rival != nil:
-		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
+	case competitor != nil && got.Conflict.Kind == hostownership.AboutToShare:
+		ready = waiting(conflictMessage(in, got.Conflict, *competitor))
+	case competitor != nil:
+		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *competitor))
 	}
 	out := output(in, ready, 0, service, put)
 	out.Host = hostStatus(in, got.Record)

@@ -55,8 +55,8 @@ func NotInstalled() Resolution { return notInstalled() }
 //
 // Deprecated: Use [Decide].
 func KeeperOf(in Input, listener *gatewayv1.Listener) *Claim {
-	_, rival := share(in, listener)
-	return rival
+	_, competitor := allocateHost(in, listener)
+	return competitor
 }
 
 // Overlay adds Gangway's labels and the user's labels to an object's labels, and returns the new labels and

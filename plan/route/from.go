@@ -87,7 +87,7 @@ func forModel(m modelinfo.View, api schema.GroupVersion, object *metav1.ObjectMe
 	}
 	in.Ref = &Ref{Namespace: cmp.Or(ref.Namespace, object.Namespace), Name: ref.Name, SectionName: ref.SectionName, Host: ref.Host}
 	in.Tenure = tenureOf(object, in.Ref, m.Host, m.Conditions)
-	in.past = pastOf(in.Tenure, m.Host, m.Conditions, object.Generation)
+	in.previous = previousStateOf(in.Tenure, m.Host, m.Conditions, object.Generation)
 	in.ScaleToZero = m.ScaleToZero()
 	in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
 	in.addAliases(ref.Aliases)

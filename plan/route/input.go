@@ -75,7 +75,7 @@ type Claim struct {
 	NamespaceLabels map[string]string
 
 	// previous is what the object already holds on the host. It is nil unless Input.Claim built the Claim.
-	past *hostownership.PreviousState
+	previous *hostownership.PreviousState
 	// hasServerReport is true if the status of the object's HTTPRoute contains a report on servers, which shows that
 	// the Gateway runs Gangway's own data plane.
 	hasServerReport bool
@@ -116,7 +116,7 @@ type Input struct {
 	weight   *int32
 	fallback string
 	// previous is what the object already holds on the host, according to its status.
-	past hostownership.PreviousState
+	previous hostownership.PreviousState
 	// AllowedNamespaces lists the namespaces that may share the host. It applies if this object was the first to use
 	// the host.
 	AllowedNamespaces []string

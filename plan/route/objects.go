@@ -86,7 +86,7 @@ func HTTPRoute(in Input) *gatewayv1.HTTPRoute {
 // setAnnotations sets the annotations that give Gangway's own Gateway the settings that an HTTPRoute's spec cannot
 // express.
 func setAnnotations(r *gatewayv1.HTTPRoute, in Input) {
-	setReach(r, in)
+	setRouteRules(r, in)
 	setAliases(r, in)
 	setWeight(r, in)
 	setFallback(r, in)

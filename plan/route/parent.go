@@ -106,7 +106,7 @@ func isGatewayRef(p gatewayv1.ParentReference, in Input) bool {
 // reportedCondition returns a condition that the Gateway has set on the object's HTTPRoute, or nil. It accepts a
 // condition from an earlier generation of the route, so that a change to the route neither triggers a cold start nor
 // ends the sharing of an alias.
-func reported(in Input, conditionType string) *metav1.Condition {
+func reportedCondition(in Input, conditionType string) *metav1.Condition {
 	if !in.ownsRoute() {
 		return nil
 	}

@@ -61,7 +61,7 @@ func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatc
 // setRouteRules tells Gangway's own Gateway, in annotations, whether the operator paths are open and whether transfer
 // parameters are removed. The matches cannot show whether the operator paths are open, because a gatewayRef without
 // paths closes them but also matches "/".
-func setReach(r *gatewayv1.HTTPRoute, in Input) {
+func setRouteRules(r *gatewayv1.HTTPRoute, in Input) {
 	delete(r.Annotations, routerules.AnnotationOperatorPaths)
 	delete(r.Annotations, routerules.AnnotationTransferParams)
 	if slices.Contains(in.paths, routerules.AllPaths) {

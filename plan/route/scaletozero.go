@@ -20,16 +20,16 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 		return nil
 	}
 	c := &metav1.Condition{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionFalse, Reason: workloadv1alpha1.ReasonAwake}
-	wasAsleep := meta.IsStatusConditionTrue(observed, c.Type)
-	switch idle := reported(in, names.ConditionIdle); {
+	wasScaledToZero := meta.IsStatusConditionTrue(observed, c.Type)
+	switch idle := reportedCondition(in, names.ConditionIdle); {
 	case idle == nil:
 		c.Reason = workloadv1alpha1.ReasonNoDemandReports
 		c.Message = "the model cannot scale to zero until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
-	case rollingOut && modelinfo.UsesSwapping(in.ScaleToZero) && (idle.Status != metav1.ConditionTrue || !wasAsleep):
+	case rollingOut && modelinfo.UsesSwapping(in.ScaleToZero) && (idle.Status != metav1.ConditionTrue || !wasScaledToZero):
 		c.Reason, c.Message = swapstate.ReasonCannotYield, "the model does not scale to zero or yield its GPUs until its rollout is complete"
 	case idle.Status != metav1.ConditionTrue:
 		c.Message = "the model is not scaled to zero: " + idle.Message
-	case rollingOut && !wasAsleep:
+	case rollingOut && !wasScaledToZero:
 		c.Message = "the model is idle and will scale to zero when its rollout is complete"
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, workloadv1alpha1.ReasonIdle, "the model is scaled to zero: "+idle.Message

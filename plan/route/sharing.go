@@ -69,13 +69,13 @@ func ignoresWeights(in Input) bool {
 	return hasOtherName && !hasServerReport(in) && !slices.ContainsFunc(in.Claims, func(c Claim) bool { return c.hasServerReport })
 }
 
-func hasServerReport(in Input) bool { return reported(in, podreport.ConditionType) != nil }
+func hasServerReport(in Input) bool { return reportedCondition(in, podreport.ConditionType) != nil }
 
 // howToShare explains what keeps the object from sharing a model name with a competing object. It returns "" if they
 // are not meant to share the name.
-func howToShare(in Input, rival Claim, name string) string {
+func howToShare(in Input, competitor Claim, name string) string {
 	if in.weight != nil && ignoresWeights(in) {
 		return "gatewayRef.weight requires Gangway's own Gateway and data plane"
 	}
-	return in.offer().Advice(sharedalias.Of(rival), name)
+	return in.offer().Advice(sharedalias.Of(competitor), name)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestRouteKeepsTheNamesOfOldPodsDuringADownload(t *testing.T) {
-	rival := claimBy("other", epoch, func(c *Claim) { c.Owner.Namespace, c.Models = "team", []string{"chat"} })
+	competitor := claimBy("other", epoch, func(c *Claim) { c.Owner.Namespace, c.Models = "team", []string{"chat"} })
 	for name, tc := range map[string]struct {
 		awaits      bool
 		aliases     []string
@@ -20,7 +20,7 @@ func TestRouteKeepsTheNamesOfOldPodsDuringADownload(t *testing.T) {
 	}{
 		"the names are dropped":     {awaits: true, want: []string{"new", "old", "chat"}, wantAliases: `{"chat":"old"}`},
 		"the names become aliases":  {awaits: true, aliases: []string{"old", "chat"}, want: []string{"new", "old", "chat"}, wantAliases: `{"chat":"old"}`},
-		"another object wants one":  {awaits: true, claims: []Claim{rival}, want: []string{"new", "old"}},
+		"another object wants one":  {awaits: true, claims: []Claim{competitor}, want: []string{"new", "old"}},
 		"the download has finished": {aliases: []string{"chat"}, want: []string{"new", "chat"}, wantAliases: `{"chat":"new"}`},
 	} {
 		in := readyInput()

@@ -28,15 +28,15 @@ const discoveryIndex = -1
 
 // positionObjects returns all objects with their positions, keyed by group ordinal. It records the Pods and PodGroups
 // whose names cannot be parsed as unexpected.
-func (v *View) places() map[int][]positionedObject {
+func (v *View) positionObjects() map[int][]positionedObject {
 	name, groups := v.ModelServing.Name, max(1, int(ptr.Deref(v.ModelServing.Spec.Replicas, 1)))
 	all, usual := map[int][]positionedObject{}, min(1+(len(v.Pods)+len(v.Services))/groups, 64)
 	add := func(group int, at positionedObject) {
-		places := all[group]
-		if places == nil {
-			places = make([]positionedObject, 0, usual)
+		positioned := all[group]
+		if positioned == nil {
+			positioned = make([]positionedObject, 0, usual)
 		}
-		all[group] = append(places, at)
+		all[group] = append(positioned, at)
 	}
 	for _, pod := range v.Pods {
 		if g, role, r, n, ok := names.ParsePod(name, pod.Name); ok {
@@ -72,12 +72,12 @@ func (v *View) places() map[int][]positionedObject {
 
 // addObjects builds a group's role replicas, in order, from its objects. Groups do not share a backing array, because a
 // group can outlive its View.
-func (g *Group) addObjects(places []positionedObject) {
-	slices.SortFunc(places, func(a, b positionedObject) int {
+func (g *Group) addObjects(positioned []positionedObject) {
+	slices.SortFunc(positioned, func(a, b positionedObject) int {
 		return cmp.Or(strings.Compare(a.role, b.role), cmp.Compare(a.replica, b.replica), cmp.Compare(a.index, b.index))
 	})
 	r := &Replica{}
-	for _, at := range places {
+	for _, at := range positioned {
 		isOfNextReplica := r.Role != at.role || r.Ordinal != at.replica
 		if at.role != "" && isOfNextReplica {
 			r = &Replica{Group: g, Ordinal: at.replica, ID: names.RoleReplica(at.role, at.replica)}

@@ -22,16 +22,16 @@ type rolePod struct {
 }
 
 // isOf reports whether both the Pod's revision hash and its role hash match revision r.
-func (m rolePod) isOf(r *Revision) bool {
-	return r != nil && m.Revision() == r.Hash && r.hasRoleHash(m.role, m.RoleHash())
+func (p rolePod) isOf(r *Revision) bool {
+	return r != nil && p.Revision() == r.Hash && r.hasRoleHash(p.role, p.RoleHash())
 }
 
 // couldBeOf reports whether the Pod's revision hash or its role hash matches revision r.
-func (m rolePod) couldBeOf(r *Revision) bool {
-	return r.hasRoleHash(m.role, m.RoleHash()) || (m.Revision() == r.Hash && r.Workers(m.role) >= 0)
+func (p rolePod) couldBeOf(r *Revision) bool {
+	return r.hasRoleHash(p.role, p.RoleHash()) || (p.Revision() == r.Hash && r.Workers(p.role) >= 0)
 }
 
-func (m rolePod) setOrigin(r *Revision) { m.origin = origin{r.Hash, r.Template.RoleHashes[m.role]} }
+func (p rolePod) setOrigin(r *Revision) { p.origin = origin{r.Hash, r.Template.RoleHashes[p.role]} }
 
 // hasRoleHash reports whether the role's template in the revision has that hash.
 func (r *Revision) hasRoleHash(role, roleHash string) bool {
@@ -107,9 +107,9 @@ func (v *View) SetOrigins(g *Group, origins map[*Replica]*Revision) {
 // commonRevision returns, as a list of at most one, a revision that all of the given Pods could belong to. It tries the
 // PodGroup's revision, then a revision with exactly the Pods' roles and role hashes, and then the revision in a
 // recovery record.
-func (g *Group) commonRevision(revisions *Revisions, members []rolePod, recoveries []workloadv1alpha1.RecoveryStatus) []*Revision {
+func (g *Group) commonRevision(revisions *Revisions, pods []rolePod, recoveries []workloadv1alpha1.RecoveryStatus) []*Revision {
 	all := func(is func(rolePod) bool) bool {
-		return !slices.ContainsFunc(members, func(m rolePod) bool { return !is(m) })
+		return !slices.ContainsFunc(pods, func(m rolePod) bool { return !is(m) })
 	}
 	if len(g.gangs) > 0 {
 		r := revisions.Get(g.gangs[0].GetLabels()[names.LabelRevision])
@@ -118,10 +118,10 @@ func (g *Group) commonRevision(revisions *Revisions, members []rolePod, recoveri
 		}
 	}
 	roles := map[string]bool{}
-	for _, m := range members {
+	for _, m := range pods {
 		roles[m.role] = true
 	}
-	for _, r := range revisions.withRoleHash(members[0].role, members[0].RoleHash()) {
+	for _, r := range revisions.withRoleHash(pods[0].role, pods[0].RoleHash()) {
 		if len(r.Template.Roles) == len(roles) && all(func(m rolePod) bool { return r.hasRoleHash(m.role, m.RoleHash()) }) {
 			return []*Revision{r}
 		}

@@ -100,7 +100,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	ms := s.ModelServing
 	removals, updates := indexRemovals(ms.Status.Removals), updatesByGroup(ms.Status.InPlaceUpdates)
 
-	places := v.places()
+	positioned := v.positionObjects()
 	slices.SortFunc(v.UnexpectedPods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	slices.SortFunc(v.UnexpectedPodGroups, func(a, b *schedulingv1beta1.PodGroup) int { return cmp.Compare(a.Name, b.Name) })
 	v.RequestRole = engine.RequestRole(ms)
@@ -108,10 +108,10 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	v.readPairs()
 	set := schedulers.Of(gang.Support(s.Gang))
 	// A large model does not fit into the CPU cache, so each group is processed completely before the next.
-	for _, ordinal := range slices.Sorted(maps.Keys(places)) {
+	for _, ordinal := range slices.Sorted(maps.Keys(positioned)) {
 		g := &Group{Ordinal: ordinal, Name: names.Group(ms.Name, ordinal)}
 		v.Groups = append(v.Groups, g)
-		g.addObjects(places[ordinal])
+		g.addObjects(positioned[ordinal])
 		g.gangs = set.OfGroup(g.Name, g.PodGroup)
 		for _, r := range g.Replicas {
 			r.markRemovals(removals)

@@ -122,12 +122,12 @@ func (r *report) obstacle(found *podproblem.Problem) (reason, message string) {
 		}
 		return workloadv1alpha1.ReasonRolloutStalled, message
 	default:
-		return workloadv1alpha1.ReasonRollingUpdate, r.awaited(found)
+		return workloadv1alpha1.ReasonRollingUpdate, r.describeWait(found)
 	}
 }
 
 // describeWait describes what a rollout is waiting for while it is within its progress deadline.
-func (r *report) awaited(found *podproblem.Problem) string {
+func (r *report) describeWait(found *podproblem.Problem) string {
 	starting := slices.IndexFunc(r.Groups, func(g Group) bool { return g.isComingBack() })
 	switch {
 	case found != nil && found.Transient && found.Reason == workloadv1alpha1.ReasonWeightsPending:
@@ -156,7 +156,7 @@ func (r *report) surplusPod() string {
 		}
 		for _, replica := range g.Replicas {
 			if len(replica.Pods) > 0 {
-				return fmt.Sprintf("Pod %q is no longer needed and %s", replica.Pods[0].Name, r.leaving(g))
+				return fmt.Sprintf("Pod %q is no longer needed and %s", replica.Pods[0].Name, r.describeTermination(g))
 			}
 		}
 	}

@@ -38,7 +38,7 @@ type check func(*diagnoser, *Group) *podproblem.Problem
 // problem, for the affected group with the lowest ordinal.
 var checks = []check{
 	(*diagnoser).lacksWeights,
-	(*diagnoser).queueRefuses,
+	(*diagnoser).queueRejects,
 	(*diagnoser).awaitsQuota,
 	(*diagnoser).gatedByKueue,
 	eachPod(podproblem.TopologyGated),
@@ -214,7 +214,7 @@ func terminating(d *diagnoser, g *Group) *podproblem.Problem {
 			if p.IsTerminating() {
 				return &podproblem.Problem{
 					Reason: workloadv1alpha1.ReasonPodTerminating, Transient: true,
-					Message: fmt.Sprintf("Pod %q %s; its replacement needs the same name", p.Name, d.leaving(g)),
+					Message: fmt.Sprintf("Pod %q %s; its replacement needs the same name", p.Name, d.describeTermination(g)),
 				}
 			}
 		}
@@ -234,7 +234,7 @@ func creating(_ *diagnoser, g *Group) *podproblem.Problem {
 
 // describeTermination returns the end of a sentence about a Pod that Gangway is deleting from a group: the Pod is
 // either waiting for open requests or terminating.
-func (d *diagnoser) leaving(g *Group) string {
+func (d *diagnoser) describeTermination(g *Group) string {
 	if facts.IsAwaited(d.Base.OpenRequests, g.Name) {
 		return "is waiting for its ServingGroup's open requests to finish"
 	}

@@ -91,7 +91,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 	}
 	if p := d.notProcessed(g); message == "" && p != nil {
 		details.Cause = podproblem.IgnoredByScheduler
-		message = fmt.Sprintf("scheduler %q has not processed them; check that %sit is running", p.Spec.SchedulerName, claimsExist(p))
+		message = fmt.Sprintf("scheduler %q has not processed them; check that %sit is running", p.Spec.SchedulerName, resourceClaimsAdvice(p))
 		if queue := scheduler.State(main).Queue; queue != "" {
 			message += fmt.Sprintf(", and that queue %q exists and is open", queue)
 		}
@@ -105,7 +105,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 
 // resourceClaimsAdvice returns a clause that tells the user to check a Pod's ResourceClaims, or "" if the Pod has none.
 // They are the first thing to check, because a scheduler ignores the Pod until they exist.
-func claimsExist(p *state.Pod) string {
+func resourceClaimsAdvice(p *state.Pod) string {
 	if len(p.Spec.ResourceClaims) == 0 {
 		return ""
 	}
@@ -155,7 +155,7 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	found := eachPod(podproblem.Unschedulable)(d, g)
 	if p := d.notProcessed(g); found == nil && p != nil {
 		found = &podproblem.Problem{Reason: workloadv1alpha1.ReasonUnschedulable, Message: fmt.Sprintf(
-			"Pod %q: scheduler %q has not processed it; check that %sthe scheduler is running", p.Name, p.Spec.SchedulerName, claimsExist(p))}
+			"Pod %q: scheduler %q has not processed it; check that %sthe scheduler is running", p.Name, p.Spec.SchedulerName, resourceClaimsAdvice(p))}
 		found.Cause = podproblem.IgnoredByScheduler
 	}
 	main, scheduler := d.gangOf(g)

@@ -18,7 +18,7 @@ import (
 // transitionEvents returns the Events for what has changed between the stored status and the new status st. The planner
 // reports recoveries, creations and deletions itself.
 func transitionEvents(in *Input, st *workloadv1alpha1.ModelServingStatus, progress rolloutState) []action.Event {
-	return slices.Concat(sleepEvents(in), rolloutEvents(in, st, progress.updating), warnings(&in.ModelServing.Status, st), roleEvents(in, st))
+	return slices.Concat(scaleToZeroEvents(in), rolloutEvents(in, st, progress.updating), warnings(&in.ModelServing.Status, st), roleEvents(in, st))
 }
 
 func normalEvent(reason, message string) []action.Event {

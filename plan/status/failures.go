@@ -46,7 +46,7 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 			set(st, ms.Generation, now, routeNotReady(c))
 		}
 	}
-	if i := slices.IndexFunc(faults, func(f action.Fault) bool { return isDefeatedGang(&f) }); i >= 0 {
+	if i := slices.IndexFunc(faults, func(f action.Fault) bool { return isGangOverwritten(&f) }); i >= 0 {
 		restore(st, ms, workloadv1alpha1.ConditionGangSchedulingReady)
 		set(st, ms.Generation, now, condition(workloadv1alpha1.ConditionGangSchedulingReady, false, workloadv1alpha1.ReasonOverwritten, faults[i].Message))
 	}
@@ -121,7 +121,7 @@ func isReadyButForRoute(st *workloadv1alpha1.ModelServingStatus) bool {
 
 // isGangOverwritten reports whether a write failed because an admission policy changes a PodGroup's minimum size. The
 // model may still be serving.
-func isDefeatedGang(f *action.Fault) bool {
+func isGangOverwritten(f *action.Fault) bool {
 	return f.Kind == foreignmutations.KindHarmfulChange && action.KindOf(f.Action.Object) == "PodGroup"
 }
 
@@ -144,7 +144,7 @@ func worstFault(faults []action.Fault) (worst *action.Fault, count int) {
 		f := &faults[i]
 		s := severity(f)
 		switch {
-		case s == 0 || s < highest || route.IsRouteObject(f.Action.Object) || isCollision(f) || isDefeatedGang(f):
+		case s == 0 || s < highest || route.IsRouteObject(f.Action.Object) || isCollision(f) || isGangOverwritten(f):
 		case s > highest:
 			worst, count, highest = f, 1, s
 		default:

@@ -129,11 +129,11 @@ func (r *report) lacksRequiredQuota(g *Group) bool {
 		return false
 	}
 	for i := range r.ModelServing.Spec.Template.Roles {
-		role, places := &r.ModelServing.Spec.Template.Roles[i], 0
+		role, admittedReplicas := &r.ModelServing.Spec.Template.Roles[i], 0
 		for _, w := range workloads {
-			places += kueue.API.MinReplicas(w, role.Name, 0)
+			admittedReplicas += kueue.API.MinReplicas(w, role.Name, 0)
 		}
-		if gang.Needed(r.ModelServing, role.Name, int(ptr.Deref(role.Replicas, 1))) > places {
+		if gang.Needed(r.ModelServing, role.Name, int(ptr.Deref(role.Replicas, 1))) > admittedReplicas {
 			return true
 		}
 	}

@@ -19,9 +19,9 @@ func (r *report) setAsleep() {
 		return
 	}
 	r.set(*r.Asleep)
-	asleep := r.Asleep.Status == metav1.ConditionTrue
+	isScaledToZero := r.Asleep.Status == metav1.ConditionTrue
 	for i := range r.st.Conditions {
-		if c := &r.st.Conditions[i]; asleep && c.Reason == workloadv1alpha1.ReasonScaledToZero {
+		if c := &r.st.Conditions[i]; isScaledToZero && c.Reason == workloadv1alpha1.ReasonScaledToZero {
 			c.Message = r.Asleep.Message
 		}
 	}
@@ -29,7 +29,7 @@ func (r *report) setAsleep() {
 
 // scaleToZeroEvents returns an Event if the model scales to zero, scales up from zero, fails to start, or begins to
 // wait to be swapped in.
-func sleepEvents(in *Input) []action.Event {
+func scaleToZeroEvents(in *Input) []action.Event {
 	if in.Asleep == nil {
 		return nil
 	}

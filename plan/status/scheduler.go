@@ -36,7 +36,7 @@ func (d *diagnoser) whyNoGangs() *gang.Refusal {
 }
 
 // queueRejects reports a group that needs nodes while its scheduler's queue does not accept Pods.
-func (d *diagnoser) queueRefuses(g *Group) *podproblem.Problem {
+func (d *diagnoser) queueRejects(g *Group) *podproblem.Problem {
 	refusal := d.scheduler().Refusal()
 	if refusal == nil {
 		return nil

@@ -33,8 +33,8 @@ func Compute(s Snapshot, now time.Time) Plan {
 	s = decide(s, nil, now)
 	routed := route.Decide(s.Route)
 	p := Plan{RequeueAfter: routed.RequeueAfter}
-	if down := findScaleDown(s, now); down.survey.Wait > 0 {
-		p.requeueWithin(down.survey.Wait)
+	if down := findScaleDown(s, now); down.loadQuery.Wait > 0 {
+		p.requeueWithin(down.loadQuery.Wait)
 	} else {
 		p.addSequence("workload", down.costActions(s), deploymentActions(s))
 	}
@@ -49,7 +49,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 	lost, recheck := forceDeleteLostPods(s, now)
 	p.addSequence("cleanup", append(deleteFinishedPods(s), lost...))
 	p.requeueWithin(recheck)
-	_, nextVerdict := judgeStart(s, nil, now)
+	_, nextVerdict := analyzeStartup(s, nil, now)
 	p.requeueWithin(nextVerdict)
 	if slices.ContainsFunc(s.Pods, podstate.MayAwaitDevices) {
 		p.requeueWithin(podstate.DeviceCheckInterval)
@@ -66,7 +66,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 
 // decide adds to a snapshot the decisions that both the writes and the status depend on.
 func decide(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
-	return withAdmission(withLineup(withTurn(withSleep(withWeights(withoutQueue(s), faults, now)))), now)
+	return withAdmission(withServedRevisions(withSwapStatus(withScaleToZero(withWeights(withoutQueue(s), faults, now)))), now)
 }
 
 // adopt returns the writes that adopt orphaned objects, which have the VLLMService's labels but no controller.

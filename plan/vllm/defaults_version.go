@@ -74,20 +74,20 @@ const annotationDefaults = "gangway.dev/pod-defaults"
 // annotationPreviousDefaults records, as VERSION/HASH, the status.podDefaults from before an edit that moved the
 // Deployment to newer defaults. If the user reverts that edit, the Deployment returns to exactly its previous template,
 // so its old Pods stay.
-const annotationLeftDefaults = "gangway.dev/left-pod-defaults"
+const annotationPreviousDefaults = "gangway.dev/left-pod-defaults"
 
 // recordPreviousDefaults sets annotationPreviousDefaults if the Deployment gets a later defaults version than the
 // status has recorded.
-func recordLeftDefaults(d *appsv1.Deployment, recorded v1alpha1.PodDefaultsStatus, version defaultsVersion) {
+func recordPreviousDefaults(d *appsv1.Deployment, recorded v1alpha1.PodDefaultsStatus, version defaultsVersion) {
 	if recorded.TemplateHash != "" && version > defaultsVersion(recorded.Version) {
-		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationLeftDefaults, itoa(recorded.Version)+"/"+recorded.TemplateHash)
+		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationPreviousDefaults, itoa(recorded.Version)+"/"+recorded.TemplateHash)
 	}
 }
 
 // returnsToPreviousDefaults reports whether the spec has been reverted to the template that annotationPreviousDefaults
 // records, and returns that template's defaults version.
-func returnsToLeftDefaults(d *appsv1.Deployment, v *v1alpha1.VLLMService) (defaultsVersion, bool) {
-	number, hash, _ := strings.Cut(d.Annotations[annotationLeftDefaults], "/")
+func returnsToPreviousDefaults(d *appsv1.Deployment, v *v1alpha1.VLLMService) (defaultsVersion, bool) {
+	number, hash, _ := strings.Cut(d.Annotations[annotationPreviousDefaults], "/")
 	version, err := strconv.ParseInt(number, 10, 32)
 	return defaultsVersion(version), err == nil && hash == templateHash(v, defaultsVersion(version))
 }
@@ -138,8 +138,8 @@ func defaultsFor(s Snapshot) defaultsVersion {
 	if template, reverted := revertedTemplate(s); template != nil {
 		return reverted
 	}
-	if left, returns := returnsToLeftDefaults(d, v); returns {
-		return left
+	if previous, returns := returnsToPreviousDefaults(d, v); returns {
+		return previous
 	}
 	// The template differs because of the user, an admission policy or another client. Only an edit by the user changes
 	// the hash.

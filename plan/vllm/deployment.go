@@ -67,9 +67,9 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 	} else {
 		version := defaultsFor(s)
 		setDeployment(updated, s.VLLMService, version)
-		recordLeftDefaults(updated, s.VLLMService.Status.PodDefaults, version)
+		recordPreviousDefaults(updated, s.VLLMService.Status.PodDefaults, version)
 		recordWeights(updated, s)
-		carryLeftDownload(updated, s)
+		preservePreviousDownload(updated, s)
 	}
 	*updated.Spec.Replicas -= s.withheld
 	protectReadyPods(updated, s.Deployment)

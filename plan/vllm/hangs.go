@@ -42,7 +42,7 @@ func findHangs(s Snapshot, now time.Time) hangs {
 	h.pods = slices.DeleteFunc(h.pods, func(pod *corev1.Pod) bool { return !s.ownsPod(pod) })
 	deadline := time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second
 	for _, pod := range currentPods(s) {
-		if now.Before(holdsUntil(pod, deadline)) {
+		if now.Before(delaysDeletionUntil(pod, deadline)) {
 			h.awaited = max(h.awaited, pod.Name)
 		}
 	}
@@ -53,7 +53,7 @@ func findHangs(s Snapshot, now time.Time) hangs {
 // An unschedulable Pod delays it only briefly, because autoscalers add Pods when an engine hangs, and the new Pod may
 // be waiting for that engine's GPUs. A draining Pod also delays it only briefly, because a long response can keep that
 // Pod running for many minutes.
-func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
+func delaysDeletionUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
 	graceSeconds := ptr.Deref(pod.DeletionGracePeriodSeconds, 0)
 	switch scheduled := (&state.Pod{Pod: pod}).Condition(corev1.PodScheduled); {
 	case pod.DeletionTimestamp != nil && graceSeconds > hungGraceSeconds:

@@ -51,7 +51,7 @@ func takeEditsBack(t *testing.T, version defaultsVersion) {
 	setImage("vllm/vllm-openai:next")
 	s.Deployment.Status.ObservedGeneration = s.Deployment.Generation
 	setImage("vllm/vllm-openai:later")
-	if command := s.Deployment.Annotations[annotationLeftPod]; command != "" {
+	if command := s.Deployment.Annotations[annotationPreviousPod]; command != "" {
 		t.Errorf("the Deployment keeps a command that no Pod has: %s", command)
 	}
 }

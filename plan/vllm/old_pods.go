@@ -23,7 +23,7 @@ import (
 
 // withServedRevisions tells the route which model names the Pods serve. Every Pod is counted as belonging to an earlier
 // revision, because a Pod does not show whether its Deployment is about to replace it.
-func withLineup(s Snapshot) Snapshot {
+func withServedRevisions(s Snapshot) Snapshot {
 	if len(s.models()) == 0 {
 		return s
 	}

@@ -21,19 +21,19 @@ import (
 
 // analyzedRevisions returns the new status.judgedRevisions, which records the revisions that fail requests or are being
 // compared with older Pods. If the Deployment's template has an entry, it comes last.
-func judgedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
+func analyzedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	v := s.VLLMService
 	if v.Spec.GatewayRef == nil || !s.ownsDeployment() {
 		return nil
 	}
-	judge := rolloutanalysis.Analyzer{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: podreport.Read(s.Route.HTTPRoute, v.UID), Now: now}
-	judge.Replica = func(name string) []*corev1.Pod {
+	analyzer := rolloutanalysis.Analyzer{HoldRolloutOn: v.Spec.GatewayRef.HoldRolloutOn, Report: podreport.Read(s.Route.HTTPRoute, v.UID), Now: now}
+	analyzer.Replica = func(name string) []*corev1.Pod {
 		if i := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return p.Name == name }); i >= 0 {
 			return s.Pods[i : i+1]
 		}
 		return nil
 	}
-	failed, open := judge.Review(v.Status.JudgedRevisions)
+	failed, open := analyzer.Review(v.Status.JudgedRevisions)
 	deployed, pods := deployedRevision(s.Deployment), currentPods(s)
 	failed = slices.DeleteFunc(failed, func(e rolloutanalysis.Entry) bool {
 		return e.Revision != deployed && !slices.ContainsFunc(pods, belongsTo(e))
@@ -43,15 +43,15 @@ func judgedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	}
 	// A suspect (a new Pod that is blamed for failed requests) stays on record after the last old Pod has gone, so that
 	// it still receives no requests.
-	if open != nil && judge.Compares() && len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, deployed)) > 0 {
+	if open != nil && analyzer.Compares() && len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, deployed)) > 0 {
 		return append(failed, *open)
 	}
 	// Pods that fail requests are not used as a baseline, because a return to an earlier manifest could then be blamed.
-	if !judge.Compares() || len(byReplicaSet(slices.DeleteFunc(pods, belongsTo(failed...)))) < 2 {
+	if !analyzer.Compares() || len(byReplicaSet(slices.DeleteFunc(pods, belongsTo(failed...)))) < 2 {
 		return failed
 	}
 	if open == nil || open.Revision != deployed {
-		open = cmp.Or(openComparison(s, judge), open)
+		open = cmp.Or(openComparison(s, analyzer), open)
 	}
 	if open == nil {
 		return failed
@@ -87,12 +87,12 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 // The manager may not be allowed to read ReplicaSets, and Kubernetes' template hash differs between its releases.
 // However, the Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Among the
 // ReplicaSets that still fit, the new ReplicaSet is the one whose oldest Pod was created last.
-func openComparison(s Snapshot, judge rolloutanalysis.Analyzer) *rolloutanalysis.Entry {
+func openComparison(s Snapshot, analyzer rolloutanalysis.Analyzer) *rolloutanalysis.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
 		return nil
 	}
-	entry := judge.Open(deployedRevision(d))
+	entry := analyzer.Open(deployedRevision(d))
 	ofOtherTemplates := slices.DeleteFunc(slices.Clone(s.VLLMService.Status.JudgedRevisions), func(e rolloutanalysis.Entry) bool { return e.Revision == entry.Revision })
 	byCreation := func(a, b *corev1.Pod) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))

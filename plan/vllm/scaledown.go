@@ -29,9 +29,9 @@ type scaleDown struct {
 	// to ask for the Pods' load.
 	excess int
 	// ready are the Ready Pods to choose from.
-	ready  []*corev1.Pod
-	hung   []*corev1.Pod
-	survey loadquery.Query
+	ready     []*corev1.Pod
+	hung      []*corev1.Pod
+	loadQuery loadquery.Query
 }
 
 func findScaleDown(s Snapshot, now time.Time) scaleDown {
@@ -46,7 +46,7 @@ func findScaleDown(s Snapshot, now time.Time) scaleDown {
 	}
 	return scaleDown{
 		excess: excess, ready: ready, hung: hungengines.Pods(report, ready, now),
-		survey: loadquery.Read(s.VLLMService.Status.Conditions, report, now),
+		loadQuery: loadquery.Read(s.VLLMService.Status.Conditions, report, now),
 	}
 }
 
@@ -84,7 +84,7 @@ func hasShrunk(s Snapshot) bool { return len(activePods(s)) <= int(s.replicas())
 // how many Pods each of its ReplicaSets loses, so enough Pods are chosen in each. If nothing distinguishes the servers,
 // it returns nil and leaves the choice to the ReplicaSet, which spreads the remaining Pods over the nodes.
 func (d *scaleDown) choose() map[*corev1.Pod]int32 {
-	if d.survey.IsEmpty() && len(d.hung) == 0 {
+	if d.loadQuery.IsEmpty() && len(d.hung) == 0 {
 		return nil
 	}
 	costs, chosen := map[*corev1.Pod]int32{}, map[string]int{}
@@ -100,14 +100,14 @@ func (d *scaleDown) choose() map[*corev1.Pod]int32 {
 // compareRemoval orders Pods so that the Pod to remove first sorts first, by the same priorities as for a ModelServing.
 func (d *scaleDown) compareRemoval(a, b *corev1.Pod) int {
 	worth := func(pod *corev1.Pod) int64 {
-		if d.survey.Of(pod).Unresponsive || slices.Contains(d.hung, pod) {
+		if d.loadQuery.Of(pod).Unresponsive || slices.Contains(d.hung, pod) {
 			return math.MinInt64
 		}
 		return deletioncost.OfUser(pod)
 	}
 	return cmp.Or(
 		cmp.Compare(worth(a), worth(b)),
-		cmp.Compare(d.survey.Of(a).Work, d.survey.Of(b).Work),
+		cmp.Compare(d.loadQuery.Of(a).Work, d.loadQuery.Of(b).Work),
 		b.CreationTimestamp.Compare(a.CreationTimestamp.Time),
 		cmp.Compare(a.Name, b.Name),
 	)

@@ -8,20 +8,20 @@ import (
 )
 
 // scaleToZeroCondition returns the Asleep (scaled to zero) condition, or nil if the model does not scale to zero.
-func sleepCondition(s Snapshot) *metav1.Condition {
+func scaleToZeroCondition(s Snapshot) *metav1.Condition {
 	if observed := s.VLLMService.Status.Conditions; swapstartup.CannotStart(observed...) && !serves(s) {
 		return route.Asleep(s.Route, observed, false)
 	}
 	rollingOut := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas
 	// During a download, a Deployment that has other weights can still cold start with those.
-	cannotWake := s.awaitsWeights() && (s.Deployment == nil || deployedCommit(s) != "")
-	return route.Asleep(s.Route, s.VLLMService.Status.Conditions, rollingOut || cannotWake)
+	cannotColdStart := s.awaitsWeights() && (s.Deployment == nil || deployedCommit(s) != "")
+	return route.Asleep(s.Route, s.VLLMService.Status.Conditions, rollingOut || cannotColdStart)
 }
 
 // withScaleToZero sets the replicas in the snapshot's spec to 0 while the model is scaled to zero, so that later
 // decisions need no special case.
-func withSleep(s Snapshot) Snapshot {
-	if c := sleepCondition(s); c != nil && c.Status == metav1.ConditionTrue {
+func withScaleToZero(s Snapshot) Snapshot {
+	if c := scaleToZeroCondition(s); c != nil && c.Status == metav1.ConditionTrue {
 		s.VLLMService = new(*s.VLLMService)
 		s.VLLMService.Spec.Replicas = new(int32(0))
 	}

@@ -71,7 +71,7 @@ type Snapshot struct {
 	download weights.Output
 	// swap is the new status.turn (the model swapping state). withheld is the number of replicas left out of the
 	// Deployment while another model is swapped in. withSwapStatus sets both.
-	turn     *workloadv1alpha1.TurnStatus
+	swap     *workloadv1alpha1.TurnStatus
 	withheld int32
 }
 

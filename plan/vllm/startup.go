@@ -28,8 +28,8 @@ func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.I
 
 // analyzeStartup checks whether a model that uses model swapping, and is not serving yet, is failing to start. It also
 // returns how long to wait before checking again, or 0 if no timer is needed.
-func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (swapstartup.Analysis, time.Duration) {
-	if s.turn == nil || serves(s) {
+func analyzeStartup(s Snapshot, faults []action.Fault, now time.Time) (swapstartup.Analysis, time.Duration) {
+	if s.swap == nil || serves(s) {
 		return swapstartup.Analysis{}, 0
 	}
 	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // Encoding cannot fail, because all values were decoded from JSON.
@@ -64,7 +64,7 @@ func judgeStart(s Snapshot, faults []action.Fault, now time.Time) (swapstartup.A
 		seen.Rejection = rejection
 	}
 	clock := &facts.Clock{Now: now}
-	verdict := swapstartup.Analyze(s.lastTurn().Start, seen, clock)
+	verdict := swapstartup.Analyze(s.lastSwapStatus().Start, seen, clock)
 	return verdict, clock.RequeueAfter
 }
 

@@ -27,9 +27,9 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		Address:            routed.Address,
 		Host:               (*v1alpha1.HostStatus)(routed.Host),
 		Weights:            s.download.Records,
-		Turn:               s.turn.DeepCopy(),
+		Turn:               s.swap.DeepCopy(),
 		RestartedAt:        restartedAt(s),
-		JudgedRevisions:    judgedRevisions(s, now),
+		JudgedRevisions:    analyzedRevisions(s, now),
 	}
 	if s.ownsDeployment() {
 		st.Replicas, st.ReadyReplicas = s.Deployment.Status.Replicas, s.Deployment.Status.ReadyReplicas
@@ -59,15 +59,15 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		}
 	}
 	c := conditions{observed: v.Status.Conditions, generation: v.Generation, now: metav1.NewTime(now)}
-	if sleep := sleepCondition(s); sleep != nil {
-		verdict, _ := judgeStart(s, faults, now)
-		*sleep = verdict.Describe(*sleep)
+	if scaleToZero := scaleToZeroCondition(s); scaleToZero != nil {
+		verdict, _ := analyzeStartup(s, faults, now)
+		*scaleToZero = verdict.Describe(*scaleToZero)
 		if st.Turn != nil {
 			st.Turn.Start = verdict.Record
 		}
-		c.set(sleep.Type, result{status: sleep.Status, reason: sleep.Reason, message: sleep.Message})
+		c.set(scaleToZero.Type, result{status: scaleToZero.Status, reason: scaleToZero.Reason, message: scaleToZero.Message})
 		if available.reason == v1alpha1.ReasonScaledToZero {
-			available.message = sleep.Message
+			available.message = scaleToZero.Message
 		}
 	}
 	if s.download.Condition != nil {
@@ -104,7 +104,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 	findHangs(s, now).describe(&c)
 	if down := findScaleDown(s, now); down.excess > 0 {
-		c.result = append(c.result, down.survey.RequestCondition(v.Generation))
+		c.result = append(c.result, down.loadQuery.RequestCondition(v.Generation))
 	}
 	ready := firstProblem(results, available)
 	c.set(v1alpha1.ConditionReady, ready)

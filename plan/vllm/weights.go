@@ -44,7 +44,7 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	}
 	if in.KnownCommit != "" {
 		in.KnownBytes, in.KnownChoice = weights.RecordedBytes(s.Deployment), weightsmount.RecordedChoice(s.Deployment)
-		in.IsKnownForPod = in.KnownChoice == weightsmount.Choice{} && keepsReleasedPods(s, in.KnownCommit)
+		in.IsKnownForPod = in.KnownChoice == weightsmount.Choice{} && hasTemplateFromEarlyRelease(s, in.KnownCommit)
 	}
 	s.download = weights.Decide(in)
 	if s.download.Commit != "" {
@@ -59,7 +59,7 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 
 // hasTemplateFromEarlyRelease reports whether the Deployment has a template from Gangway 0.4.0 (before defaultsEngine)
 // that the user has not changed since.
-func keepsReleasedPods(s Snapshot, commit string) bool {
+func hasTemplateFromEarlyRelease(s Snapshot, commit string) bool {
 	s.VLLMService = s.VLLMService.DeepCopy()
 	mountWeights(s.VLLMService, &weights.Output{Commit: commit})
 	return defaultsFor(s) < defaultsEngine

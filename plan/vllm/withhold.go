@@ -21,11 +21,11 @@ import (
 // withSwapStatus counts the urgent replicas of a running model that uses model swapping (yieldSeconds). Those are the
 // replicas that the model requests even while another model is swapped in. It withholds the other replicas if the
 // route's status asks for that.
-func withTurn(s Snapshot) Snapshot {
+func withSwapStatus(s Snapshot) Snapshot {
 	if !modelinfo.UsesSwapping(s.Route.ScaleToZero) || s.replicas() == 0 {
 		return s
 	}
-	last, active := s.lastTurn(), activePods(s)
+	last, active := s.lastSwapStatus(), activePods(s)
 	// A Pod does not show that it replaces another Pod, so every replica that has ever been scheduled stays urgent.
 	placed := min(max(last.PlacedReplicas, int32(facts.Count(active, podstate.HasNode))), s.replicas())
 	urgent, floor := max(1, placed), int32(0)
@@ -39,14 +39,14 @@ func withTurn(s Snapshot) Snapshot {
 		// A rollout may have begun that the Deployment does not show yet.
 		urgent, floor = max(urgent, last.UrgentReplicas), ptr.Deref(s.Deployment.Spec.Replicas, 1)
 	}
-	s.turn = &workloadv1alpha1.TurnStatus{PlacedReplicas: placed, UrgentReplicas: urgent}
+	s.swap = &workloadv1alpha1.TurnStatus{PlacedReplicas: placed, UrgentReplicas: urgent}
 	if facts.MustWithhold(&s.Route) {
 		s.withheld = max(0, s.replicas()-max(urgent, floor))
 	}
 	return s
 }
 
-func (s Snapshot) lastTurn() workloadv1alpha1.TurnStatus {
+func (s Snapshot) lastSwapStatus() workloadv1alpha1.TurnStatus {
 	return ptr.Deref(s.VLLMService.Status.Turn, workloadv1alpha1.TurnStatus{})
 }
 

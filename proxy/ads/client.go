@@ -126,7 +126,7 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 			}
 		}
 	}()
-	reports, ticker := reports{Client: c}, time.NewTicker(reportInterval)
+	reports, ticker := reporter{Client: c}, time.NewTicker(reportInterval)
 	defer ticker.Stop()
 	defer c.metrics.setDisconnected()
 	var save <-chan time.Time
@@ -158,16 +158,16 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 				c.metrics.setConnected()
 				c.Log.Info("Receives the configuration from the control plane")
 			}
-			answer := &discoveryv3.DeltaDiscoveryRequest{TypeUrl: r.GetTypeUrl(), ResponseNonce: r.GetNonce()}
+			ack := &discoveryv3.DeltaDiscoveryRequest{TypeUrl: r.GetTypeUrl(), ResponseNonce: r.GetNonce()}
 			err := c.accept(r)
 			c.metrics.update(r.GetTypeUrl(), r.GetSystemVersionInfo(), err)
 			if err != nil {
 				c.Log.Error(err, "Refused a configuration; the last one remains in force", "type", r.GetTypeUrl(), "version", r.GetSystemVersionInfo())
-				answer.ErrorDetail = &statuspb.Status{Code: int32(codes.InvalidArgument), Message: err.Error()}
+				ack.ErrorDetail = &statuspb.Status{Code: int32(codes.InvalidArgument), Message: err.Error()}
 			} else if save == nil {
 				save = time.After(saveDelay)
 			}
-			if stream.Send(answer) == nil { // If Send fails, Recv returns the reason.
+			if stream.Send(ack) == nil { // If Send fails, Recv returns the reason.
 				reports.send(ctx)
 			}
 		}

@@ -25,7 +25,7 @@ import (
 func Connect(address, tlsDir string) (*grpc.ClientConn, error) {
 	c := insecure.NewCredentials()
 	if tlsDir != "" {
-		c = files{credentials.NewTLS(&tls.Config{MinVersion: tls.VersionTLS13}), tlsDir}
+		c = reloadingCredentials{credentials.NewTLS(&tls.Config{MinVersion: tls.VersionTLS13}), tlsDir}
 	}
 	return grpc.NewClient(address,
 		grpc.WithTransportCredentials(c),
@@ -37,14 +37,14 @@ func Connect(address, tlsDir string) (*grpc.ClientConn, error) {
 
 // reloadingCredentials are TLS credentials that reread the certificate files for each connection, because the kubelet
 // replaces the files before they expire.
-type files struct {
+type reloadingCredentials struct {
 	credentials.TransportCredentials
 	directory string
 }
 
 // ClientHandshake implements credentials.TransportCredentials.
-func (f files) ClientHandshake(ctx context.Context, authority string, c net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	config, err := f.read()
+func (r reloadingCredentials) ClientHandshake(ctx context.Context, authority string, c net.Conn) (net.Conn, credentials.AuthInfo, error) {
+	config, err := r.read()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -58,16 +58,16 @@ func (f files) ClientHandshake(ctx context.Context, authority string, c net.Conn
 	if _, err := io.ReadFull(secure, first); err != nil {
 		return nil, nil, fmt.Errorf("the control plane rejected the proxy's certificate: %w", err)
 	}
-	return &peeked{secure, first}, info, nil
+	return &peekedConn{secure, first}, info, nil
 }
 
 // peekedConn is a connection whose first bytes were already read. Read returns those bytes first.
-type peeked struct {
+type peekedConn struct {
 	net.Conn
 	first []byte
 }
 
-func (p *peeked) Read(b []byte) (int, error) {
+func (p *peekedConn) Read(b []byte) (int, error) {
 	if len(p.first) == 0 {
 		return p.Conn.Read(b)
 	}
@@ -77,14 +77,14 @@ func (p *peeked) Read(b []byte) (int, error) {
 }
 
 // Clone implements credentials.TransportCredentials.
-func (f files) Clone() credentials.TransportCredentials { return f }
+func (r reloadingCredentials) Clone() credentials.TransportCredentials { return r }
 
-func (f files) read() (*tls.Config, error) {
-	certificate, err := tls.LoadX509KeyPair(filepath.Join(f.directory, "tls.crt"), filepath.Join(f.directory, "tls.key"))
+func (r reloadingCredentials) read() (*tls.Config, error) {
+	certificate, err := tls.LoadX509KeyPair(filepath.Join(r.directory, "tls.crt"), filepath.Join(r.directory, "tls.key"))
 	if err != nil {
 		return nil, fmt.Errorf("read the proxy's certificate: %w", err)
 	}
-	file := filepath.Join(f.directory, "ca.crt")
+	file := filepath.Join(r.directory, "ca.crt")
 	bundle, err := os.ReadFile(file)
 	if err != nil {
 		return nil, fmt.Errorf("read the CA of the control plane: %w", err)

@@ -14,7 +14,7 @@ import (
 const reportInterval = 5 * time.Second
 
 // reporter sends the proxy Pod's state to the control plane whenever that state has changed.
-type reports struct {
+type reporter struct {
 	*Client
 	// stream is the open report stream. It is nil before the first report, and after a failure.
 	stream *report.Client
@@ -22,7 +22,7 @@ type reports struct {
 	failed bool
 }
 
-func (r *reports) send(ctx context.Context) {
+func (r *reporter) send(ctx context.Context) {
 	if r.Failures == nil {
 		return
 	}

@@ -69,8 +69,8 @@ func (t *Table) compileCluster(source *clusterv3.Cluster, last *Cluster) (*Clust
 		return nil, err
 	}
 	c := &Cluster{Name: source.GetName(), Service: source.GetEdsClusterConfig().GetServiceName(), ConnectTimeout: defaultConnectTimeout}
-	c.Model = mark(source.GetMetadata(), "model").GetBoolValue()
-	c.Filter = mark(source.GetMetadata(), "filter").GetStringValue()
+	c.Model = gangwayMetadata(source.GetMetadata(), "model").GetBoolValue()
+	c.Filter = gangwayMetadata(source.GetMetadata(), "filter").GetStringValue()
 	if c.Service == "" {
 		c.Service = c.Name
 	}

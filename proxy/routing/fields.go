@@ -205,14 +205,14 @@ func unsupported(m protoreflect.Message) (path string) {
 
 // gangwayMetadata returns the named value from a resource's "gangway.dev" metadata. The control plane puts Gangway's
 // own settings there, where Envoy and older proxies ignore them.
-func mark(m *corev3.Metadata, name string) *structpb.Value {
+func gangwayMetadata(m *corev3.Metadata, name string) *structpb.Value {
 	return m.GetFilterMetadata()["gangway.dev"].GetFields()[name]
 }
 
 // readSettings decodes the JSON in the named Gangway metadata value into settings. It does nothing if the value is
 // missing.
 func readSettings(m *corev3.Metadata, name string, settings any) error {
-	if encoded := mark(m, name).GetStringValue(); encoded != "" {
+	if encoded := gangwayMetadata(m, name).GetStringValue(); encoded != "" {
 		if err := json.Unmarshal([]byte(encoded), settings); err != nil {
 			return fmt.Errorf("metadata %s: %w", name, err)
 		}

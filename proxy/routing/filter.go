@@ -45,7 +45,7 @@ func compileFilter(source *tlsv3.Secret) (*Filter, error) {
 
 func filterRefs(m *corev3.Metadata) []FilterRef {
 	var refs []FilterRef
-	for _, v := range mark(m, "filters").GetListValue().GetValues() {
+	for _, v := range gangwayMetadata(m, "filters").GetListValue().GetValues() {
 		ref := v.GetStructValue().GetFields()
 		refs = append(refs, FilterRef{ID: ref["id"].GetStringValue(), Optional: ref["optional"].GetBoolValue()})
 	}

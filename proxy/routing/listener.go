@@ -192,7 +192,7 @@ func (t *Table) compileManager(config *anypb.Any, missing *[]string) (*Chain, er
 }
 
 // minTLSVersions maps the supported xDS values for a Listener's minimum TLS version to the constants of crypto/tls.
-var versions = map[tlsv3.TlsParameters_TlsProtocol]uint16{
+var minTLSVersions = map[tlsv3.TlsParameters_TlsProtocol]uint16{
 	tlsv3.TlsParameters_TLS_AUTO: tls.VersionTLS12,
 	tlsv3.TlsParameters_TLSv1_2:  tls.VersionTLS12,
 	tlsv3.TlsParameters_TLSv1_3:  tls.VersionTLS13,
@@ -204,7 +204,7 @@ func (t *Table) compileTLS(socket *corev3.TransportSocket, missing *[]string) (*
 		return nil, err
 	}
 	common := d.GetCommonTlsContext()
-	version, ok := versions[common.GetTlsParams().GetTlsMinimumProtocolVersion()]
+	version, ok := minTLSVersions[common.GetTlsParams().GetTlsMinimumProtocolVersion()]
 	if !ok {
 		return nil, fmt.Errorf("transport_socket: tls_minimum_protocol_version is %s; use TLSv1_2 or TLSv1_3", common.GetTlsParams().GetTlsMinimumProtocolVersion())
 	}

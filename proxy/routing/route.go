@@ -98,7 +98,7 @@ func compileRoute(r *routev3.Route, o options) (*Route, error) {
 		return nil, err
 	}
 	c := &Route{Name: r.GetName(), ResponseHeaders: response, matcher: m}
-	c.Filters, c.Closed = filterRefs(r.GetMetadata()), mark(r.GetMetadata(), "closed").GetStringValue()
+	c.Filters, c.Closed = filterRefs(r.GetMetadata()), gangwayMetadata(r.GetMetadata(), "closed").GetStringValue()
 	c.CORS, err = compileCORS(r.GetTypedPerFilterConfig())
 	if err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func compileRoute(r *routev3.Route, o options) (*Route, error) {
 		if err == nil {
 			c.Forward.changeHeaders(request, response, o)
 			err = readSettings(r.GetMetadata(), "session", &c.Forward.Session)
-			c.Forward.TimeoutField = cmp.Or(mark(r.GetMetadata(), "timeout").GetStringValue(), "request")
+			c.Forward.TimeoutField = cmp.Or(gangwayMetadata(r.GetMetadata(), "timeout").GetStringValue(), "request")
 		}
 	default:
 		err = errors.New("the route has no action; use route, redirect or direct_response")

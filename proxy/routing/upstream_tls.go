@@ -87,7 +87,7 @@ func (v *verifier) verify(s tls.ConnectionState) error {
 	wanted := make([]string, 0, len(v.names))
 	for _, name := range v.names {
 		value := name.GetMatcher().GetExact()
-		if has(certificate, name.GetSanType(), value) {
+		if hasSAN(certificate, name.GetSanType(), value) {
 			return nil
 		}
 		wanted = append(wanted, value)
@@ -97,7 +97,7 @@ func (v *verifier) verify(s tls.ConnectionState) error {
 
 // hasSAN reports whether a certificate has the given subject alternative name. As in Envoy, a wildcard DNS name in the
 // certificate matches the hosts that it covers.
-func has(c *x509.Certificate, t tlsv3.SubjectAltNameMatcher_SanType, value string) bool {
+func hasSAN(c *x509.Certificate, t tlsv3.SubjectAltNameMatcher_SanType, value string) bool {
 	if t == tlsv3.SubjectAltNameMatcher_DNS {
 		return slices.Contains(c.DNSNames, value) || c.VerifyHostname(value) == nil
 	}

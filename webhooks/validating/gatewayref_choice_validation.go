@@ -80,16 +80,16 @@ func choiceWarnings(in route.Input, s routedNames, others []route.Claim, path *f
 // unsharedWarnings warns if another model in the namespace lists a name that this model already owns, but the two do
 // not split its traffic. claimWarnings covers the names that this model does not own yet.
 func unsharedWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) (warnings []Warning) {
-	own, held := sharedalias.Of(in.Claim()), s.heldNames(in)
+	own, owned := sharedalias.Of(in.Claim()), s.ownedNames(in)
 	for i, name := range s.names() {
-		if !slices.Contains(held, name) {
+		if !slices.Contains(owned, name) {
 			continue
 		}
-		for _, rival := range team {
-			if advice := own.Advice(sharedalias.Of(rival), name); advice != "" {
+		for _, competitor := range team {
+			if advice := own.Advice(sharedalias.Of(competitor), name); advice != "" {
 				at, _ := s.field(i, path)
 				warnings = append(warnings, warnAliasNotShared.warn(at, "%s %q also lists %q: remove it from one; %s",
-					rival.Owner.Kind, clip(rival.Owner.Name), clip(name), advice))
+					competitor.Owner.Kind, clip(competitor.Owner.Name), clip(name), advice))
 				break
 			}
 		}
@@ -113,16 +113,16 @@ func ignoredChoiceWarnings(models routedNames, s ClusterState, path *field.Path)
 	if s.Gateway == nil || !s.hasForeignDataPlane() {
 		return nil
 	}
-	wayOut := fmt.Sprintf("the Gateway uses the %q class: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnChoiceIgnored.Fix)
+	remedy := fmt.Sprintf("the Gateway uses the %q class: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnChoiceIgnored.Fix)
 	if runsEnvoy(s.Gateway) {
-		wayOut = "the Gateway runs Envoy: set its proxy parameter to gangway"
+		remedy = "the Gateway runs Envoy: set its proxy parameter to gangway"
 	}
 	if models.weight != nil {
 		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("weight"), "%d has no effect, and only one model "+
-			"serves each alias, because %s", *models.weight, wayOut))
+			"serves each alias, because %s", *models.weight, remedy))
 	}
 	if models.fallback != "" {
-		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("fallback"), "%q has no effect, because %s", clip(models.fallback), wayOut))
+		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("fallback"), "%q has no effect, because %s", clip(models.fallback), remedy))
 	}
 	return warnings
 }

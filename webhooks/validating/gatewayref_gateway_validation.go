@@ -117,7 +117,7 @@ func validateGateway(model modelinfo.View, in route.Input, s ClusterState) (fiel
 	errs, warnings := validateResolution(r, ref, s, path)
 	if len(errs) == 0 {
 		warnings = slices.Concat(warnings, conflicts, bodyRoutingWarnings(in, s, path), aliasWarnings(models, s, path),
-			ignoredChoiceWarnings(models, s, path), timeoutWarnings(in, s, path), sleepWarnings(in, s, path))
+			ignoredChoiceWarnings(models, s, path), timeoutWarnings(in, s, path), scaleToZeroWarnings(in, s, path))
 	}
 	return errs, warnings
 }

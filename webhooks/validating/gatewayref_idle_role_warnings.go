@@ -39,11 +39,11 @@ func idleRoleWarnings(ms, written *workloadv1alpha1.ModelServing, s ClusterState
 	if ptr.Deref(idle.Replicas, 1) == 0 || !servesAlone(model, prefill) || !servesAlone(model, decode) {
 		return nil
 	}
-	ways := fmt.Sprintf("set gatewayRef.role to a router role, or remove role %q", clip(idle.Name))
+	remedies := fmt.Sprintf("set gatewayRef.role to a router role, or remove role %q", clip(idle.Name))
 	if !s.hasForeignDataPlane() {
-		ways = howToConnect(written, model.Entry(decode).Engine, prefill.Name, decode.Name) + "; or " + ways
+		remedies = howToConnect(written, model.Entry(decode).Engine, prefill.Name, decode.Name) + "; or " + remedies
 	}
-	return []Warning{warnIdleRole.warn(prefillDecodePath, "all requests go to %q, and the %q Pods stay idle: %s", clip(engine.RequestRole(ms)), clip(idle.Name), ways)}
+	return []Warning{warnIdleRole.warn(prefillDecodePath, "all requests go to %q, and the %q Pods stay idle: %s", clip(engine.RequestRole(ms)), clip(idle.Name), remedies)}
 }
 
 // roleNamedFor returns the role named task, or else the first role whose name contains task, such as "decoder" for
@@ -66,7 +66,7 @@ func servesAlone(model engine.Model, role *workloadv1alpha1.Role) bool {
 	if server.Engine == nil || server.Engine.Protocol == "" || !server.ShowsAllFlags() {
 		return false
 	}
-	return !mayHandOver(role, server.Engine.Protocol, engine.Prefill) && !mayHandOver(role, server.Engine.Protocol, engine.Decode)
+	return !mayTransferKVCache(role, server.Engine.Protocol, engine.Prefill) && !mayTransferKVCache(role, server.Engine.Protocol, engine.Decode)
 }
 
 // howToConnect returns advice that lists the edits needed for the Gateway to call both the prefill and the decode role.

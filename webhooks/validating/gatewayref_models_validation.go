@@ -72,7 +72,7 @@ type routedNames struct {
 	models, aliases *[]string
 	weight          *int32
 	fallback        string
-	held            *workloadv1alpha1.HostStatus
+	hostStatus      *workloadv1alpha1.HostStatus
 }
 
 func servedBy(model modelinfo.View) routedNames {
@@ -82,21 +82,21 @@ func servedBy(model modelinfo.View) routedNames {
 
 // ownedNames returns the model names that, according to its status, the object already owns on the host in its current
 // gatewayRef.
-func (s routedNames) heldNames(in route.Input) []string {
-	if s.held == nil || in.Tenure.Joining {
+func (n routedNames) ownedNames(in route.Input) []string {
+	if n.hostStatus == nil || in.Tenure.Joining {
 		return nil
 	}
-	return s.held.Models
+	return n.hostStatus.Models
 }
 
-func (s routedNames) names() []string {
-	return slices.Concat(ptr.Deref(s.models, nil), ptr.Deref(s.aliases, nil))
+func (n routedNames) names() []string {
+	return slices.Concat(ptr.Deref(n.models, nil), ptr.Deref(n.aliases, nil))
 }
 
 // field returns the field path and the validation rule for entry i of s.names(), which is either a model name or an
 // alias.
-func (s routedNames) field(i int, path *field.Path) (*field.Path, *Rule) {
-	if models := len(ptr.Deref(s.models, nil)); i >= models {
+func (n routedNames) field(i int, path *field.Path) (*field.Path, *Rule) {
+	if models := len(ptr.Deref(n.models, nil)); i >= models {
 		return path.Child("aliases").Index(i - models), ruleRefAliases
 	}
 	return path.Child("models").Index(i), ruleRefModels
@@ -141,25 +141,25 @@ func validateAllowedNamespaces(in route.Input, path *field.Path) (errs field.Err
 // claimWarnings warns about conflicts with other models whose hosts overlap with this model's host. Names that the
 // model already owns do not count as conflicts.
 func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *field.Path) (warnings []Warning) {
-	namespace, all, held := in.Owner.Namespace, s.names(), s.heldNames(in)
-	isNew := func(name string) bool { return !slices.Contains(held, name) }
+	namespace, all, owned := in.Owner.Namespace, s.names(), s.ownedNames(in)
+	isNew := func(name string) bool { return !slices.Contains(owned, name) }
 	if len(all) == 0 && !isNew("*") || len(all) > 0 && !slices.ContainsFunc(all, isNew) {
 		return nil
 	}
 	// A host's default model (one without gatewayRef.models) also competes with the models on a wider wildcard host,
 	// because it would receive their requests.
 	isWider := func(c route.Claim) bool { return slices.Contains(hostpattern.Wildcards(in.Ref.Host), c.Ref.Host) }
-	rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return len(c.Models) > 0 && !isWider(c) })
+	competitors := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return len(c.Models) > 0 && !isWider(c) })
 	owners := hostOwners(in, others)
 	needsPermission := slices.ContainsFunc(owners, func(owner route.Claim) bool { return !owner.Allows(namespace) })
 	ask := fmt.Sprintf("ask its owner to add %q to gatewayRef.allowedNamespaces", namespace)
-	if len(all) == 0 && len(rivals) > 0 {
+	if len(all) == 0 && len(competitors) > 0 {
 		share := "set models"
 		if needsPermission {
 			share += " and " + ask
 		}
 		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is already used by %s: use another host or listener, or %s",
-			clip(in.Ref.Host), claimants(rivals, namespace), share)}
+			clip(in.Ref.Host), claimants(competitors, namespace), share)}
 	}
 	if needsPermission {
 		return []Warning{warnHostNotShared.warn(path.Child("host"), "%s, or use another host", ask)}
@@ -171,11 +171,11 @@ func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *fi
 	})
 	own := sharedalias.Of(in.Claim())
 	for i, name := range all {
-		rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
+		competitors := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
 			return !slices.Contains(c.Models, name) || own.Shares(sharedalias.Of(c), name)
 		})
-		if at, _ := s.field(i, path); len(rivals) > 0 && isNew(name) {
-			warnings = append(warnings, warnModelClaimed.warn(at, "%q is already listed by %s: %s", clip(name), claimants(rivals, namespace), takenNameFix(own, rivals, name)))
+		if at, _ := s.field(i, path); len(competitors) > 0 && isNew(name) {
+			warnings = append(warnings, warnModelClaimed.warn(at, "%q is already listed by %s: %s", clip(name), claimants(competitors, namespace), takenNameFix(own, competitors, name)))
 		}
 	}
 	return warnings
@@ -183,12 +183,12 @@ func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *fi
 
 // takenNameFix returns advice for a model name that another model already lists. The advice refers to the same
 // competing model that claimants names.
-func takenNameFix(own sharedalias.Offer, rivals []route.Claim, name string) string {
-	fix, rival := "use another name", rivals[0]
-	if i := slices.IndexFunc(rivals, func(c route.Claim) bool { return c.Owner.Namespace == own.Namespace }); i >= 0 {
-		fix, rival = fix+", or remove it there to move it here", rivals[i]
+func takenNameFix(own sharedalias.Offer, competitors []route.Claim, name string) string {
+	fix, competitor := "use another name", competitors[0]
+	if i := slices.IndexFunc(competitors, func(c route.Claim) bool { return c.Owner.Namespace == own.Namespace }); i >= 0 {
+		fix, competitor = fix+", or remove it there to move it here", competitors[i]
 	}
-	if advice := own.Advice(sharedalias.Of(rival), name); advice != "" {
+	if advice := own.Advice(sharedalias.Of(competitor), name); advice != "" {
 		fix += "; " + advice
 	}
 	return fix

@@ -101,7 +101,7 @@ func validatePrefillDecode(ms *workloadv1alpha1.ModelServing) (errs field.ErrorL
 
 // mayTransferKVCache reports whether a role has the engine flag that enables KV cache transfer for the given phase. It
 // also returns true if the role uses a configuration file, which may contain any flag.
-func mayHandOver(role *workloadv1alpha1.Role, protocol workloadv1alpha1.PrefillDecodeProtocol, phase engine.Phase) bool {
+func mayTransferKVCache(role *workloadv1alpha1.Role, protocol workloadv1alpha1.PrefillDecodeProtocol, phase engine.Phase) bool {
 	return slices.ContainsFunc(role.EntryTemplate.Spec.Containers, func(c corev1.Container) bool {
 		text := commandline.Text(&c)
 		for flag := range text.Flags() {
@@ -132,7 +132,7 @@ func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (w
 	for i := range ms.Spec.Template.Roles {
 		role, path := &ms.Spec.Template.Roles[i], field.NewPath("spec", "template", "roles").Index(i).Child("entryTemplate")
 		needs := func(phase engine.Phase, example string) {
-			if !mayHandOver(role, settings.Protocol, phase) {
+			if !mayTransferKVCache(role, settings.Protocol, phase) {
 				warnings = append(warnings, warnNoConnector.warn(path, "add %s", example))
 			}
 			if offloadsCache(role) {
@@ -165,7 +165,7 @@ func sideChannelWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 		return nil // The engine plugin adds the variable to the template, so a rollout replaces the Pods.
 	}
 	running, _ := findRole(old, now.PrefillRole)
-	if hadVariable || running == nil || !mayHandOver(running, now.Protocol, engine.Prefill) || !engine.LacksSideChannel(ms, &running.EntryTemplate.Spec) {
+	if hadVariable || running == nil || !mayTransferKVCache(running, now.Protocol, engine.Prefill) || !engine.LacksSideChannel(ms, &running.EntryTemplate.Spec) {
 		return nil
 	}
 	return []Warning{warnNoSideChannel.warn(prefillDecodePath, "%s", warnNoSideChannel.Fix)}

@@ -7,20 +7,20 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-var warnNeverSleeps = newRule(Rule{
+var warnNeverScalesToZero = newRule(Rule{
 	ID: "gateway-scale-to-zero", Effect: Warns, Field: "spec.gatewayRef.scaleToZero",
 	Requirement: "this Gateway cannot trigger a cold start, so the model never scales to zero",
 	Example:     "scaleToZero with an Istio Gateway",
 	Fix:         "use Gangway's own Gateway, or remove scaleToZero",
 })
 
-func sleepWarnings(in route.Input, s ClusterState, path *field.Path) []Warning {
+func scaleToZeroWarnings(in route.Input, s ClusterState, path *field.Path) []Warning {
 	if in.ScaleToZero != nil && runsEnvoy(s.Gateway) {
-		return []Warning{warnNeverSleeps.warn(path.Child("scaleToZero"), "it runs Envoy: set its proxy parameter to "+
+		return []Warning{warnNeverScalesToZero.warn(path.Child("scaleToZero"), "it runs Envoy: set its proxy parameter to "+
 			"gangway, or remove scaleToZero")}
 	}
 	if in.ScaleToZero == nil || s.ControllerName == "" || s.ControllerName == names.GatewayController {
 		return nil
 	}
-	return []Warning{warnNeverSleeps.warn(path.Child("scaleToZero"), "%s", warnNeverSleeps.Fix)}
+	return []Warning{warnNeverScalesToZero.warn(path.Child("scaleToZero"), "%s", warnNeverScalesToZero.Fix)}
 }

@@ -117,7 +117,7 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 	}
 	allSurge := !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return !drainSurges(ms, &r) })
 	if n := ptr.Deref(ms.Spec.Replicas, 1); n > 0 && blocksDrains(s.Groups.Of(n), n, allSurge) {
-		warnings = append(warnings, neverEvicts(ms, evictionstrategy.Path.Child(evictionstrategy.FieldGroups), s.Groups, n, "each role"))
+		warnings = append(warnings, blockedDrainWarning(ms, evictionstrategy.Path.Child(evictionstrategy.FieldGroups), s.Groups, n, "each role"))
 	}
 	for i := range ms.Spec.Template.Roles {
 		role := &ms.Spec.Template.Roles[i]
@@ -132,7 +132,7 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 			warnings = append(warnings, warnEvictionNever.warn(path,
 				"ServingGroupRecreate recreates all replicas after an eviction: use protectionLevel ServingGroup with minAvailable, or recoveryPolicy RoleRecreate"))
 		case blocksDrains(minimum, n, surges):
-			warnings = append(warnings, neverEvicts(ms, path, s.Roles[role.Name], n, "the role"))
+			warnings = append(warnings, blockedDrainWarning(ms, path, s.Roles[role.Name], n, "the role"))
 		}
 	}
 	return warnings
@@ -141,24 +141,24 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 // blockedDrainWarning returns the warning for an eviction minimum that blocks node drains. It suggests only the fixes
 // that work for this minimum: a percentage grows with the replicas, and maxSurge only makes up for the one replica
 // being evicted. roles is the phrase for the roles that need a maxSurge under RoleRollingUpdate.
-func neverEvicts(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32, roles string) Warning {
+func blockedDrainWarning(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32, roles string) Warning {
 	required := minimum.Of(replicas)
-	ways := fmt.Sprintf("lower it to %d", replicas-1)
+	remedies := fmt.Sprintf("lower it to %d", replicas-1)
 	// Trying 100 more counts is enough, because even 99% leaves one of 100 replicas evictable.
 	for more := int64(required) + 1; more <= min(int64(required)+100, math.MaxInt32); more++ {
 		if int64(minimum.Of(int32(more))) < more {
-			ways += fmt.Sprintf(", or use %d replicas", more)
+			remedies += fmt.Sprintf(", or use %d replicas", more)
 			break
 		}
 	}
 	switch {
 	case required > int(replicas):
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
-		ways += ", or set maxSurge of " + roles + " to 1"
+		remedies += ", or set maxSurge of " + roles + " to 1"
 	default:
-		ways += ", or set rollingUpdateConfiguration.maxSurge to 1"
+		remedies += ", or set rollingUpdateConfiguration.maxSurge to 1"
 	}
-	return warnEvictionNever.warn(path, "it requires %d of %d replicas: %s", required, replicas, ways)
+	return warnEvictionNever.warn(path, "it requires %d of %d replicas: %s", required, replicas, remedies)
 }
 
 func blocksDrains(minimum int, replicas int32, surges bool) bool {

@@ -62,13 +62,13 @@ func pluginWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warni
 
 // choosePlugin returns advice for a plugin with an unknown name or type.
 func choosePlugin(name string) string {
-	ways := fmt.Sprintf("remove %q and make its changes in the templates, "+
+	remedies := fmt.Sprintf("remove %q and make its changes in the templates, "+
 		"or use type BuiltIn with one of %s", clip(name), quotedList(plugins.Names()))
 	// Require the same first letter. Typos seldom change it, and a user who writes "gang" does not mean "sglang".
 	if best, ok := suggest.Name(name, plugins.Names()); ok && best != name && strings.HasPrefix(strings.ToLower(name), best[:1]) {
-		return fmt.Sprintf("did you mean %q? If not, %s", best, ways)
+		return fmt.Sprintf("did you mean %q? If not, %s", best, remedies)
 	}
-	return ways
+	return remedies
 }
 
 func unknownSettings(p workloadv1alpha1.PluginSpec) []string {

@@ -43,10 +43,10 @@ var (
 // otherGatewayNameWarnings warns if clients request a model name that either the old or the new Pods reject. Without
 // gatewayRef.models, the requested names are unknown, so it warns only if the edit both adds and drops a name, which
 // leaves clients without a safe choice.
-func otherGatewayNameWarnings(now, before offer) []Warning {
+func otherGatewayNameWarnings(now, before servedModel) []Warning {
 	oldNames, newNames := before.names(), now.names()
-	added := slices.IndexFunc(now.asked(), func(name string) bool { return oldNames.Refuses(name) && !newNames.Refuses(name) })
-	dropped := slices.IndexFunc(before.asked(), func(name string) bool {
+	added := slices.IndexFunc(now.requestedNames(), func(name string) bool { return oldNames.Refuses(name) && !newNames.Refuses(name) })
+	dropped := slices.IndexFunc(before.requestedNames(), func(name string) bool {
 		return newNames.Refuses(name) && !oldNames.Refuses(name) && now.routes(name)
 	})
 	isSafe := added < 0 && dropped < 0
@@ -61,7 +61,7 @@ func otherGatewayNameWarnings(now, before offer) []Warning {
 
 // otherGatewayPortWarnings warns if the route moves to a port that the old Pods do not listen on. It does not warn for
 // a Gangway Gateway that runs Envoy, because Gangway's control plane still configures each Pod's port.
-func otherGatewayPortWarnings(now, before offer, s ClusterState) []Warning {
+func otherGatewayPortWarnings(now, before servedModel, s ClusterState) []Warning {
 	port := now.route.Backend.Port
 	oldPodsHaveIt := port == before.route.Backend.Port || before.server.RequestPort(port, now.server) == port
 	if oldPodsHaveIt || s.ControllerName == names.GatewayController {
@@ -79,7 +79,7 @@ func unpairedWeightsWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterSt
 	if isPairedByGangway || !rollout.IsRoleRollingUpdate(&ms.Spec) {
 		return nil
 	}
-	roles := handOverRoles(ms)
+	roles := kvTransferRoles(ms)
 	if len(roles) < 2 {
 		return nil
 	}
@@ -100,7 +100,7 @@ func unpairedWeightsWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterSt
 }
 
 // kvTransferRoles returns the roles whose engines transfer KV caches to each other.
-func handOverRoles(ms *workloadv1alpha1.ModelServing) (roles []string) {
+func kvTransferRoles(ms *workloadv1alpha1.ModelServing) (roles []string) {
 	model := engine.ModelOf(ms)
 	for i := range model.Roles {
 		if server := model.Entry(&model.Roles[i]); server.Phase != "" || server.Has("--kv-transfer-config", "--disaggregation-mode") {

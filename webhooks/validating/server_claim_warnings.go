@@ -155,7 +155,7 @@ func claimsGPUs(s server, state ClusterState) bool {
 // claimedGPUFailures reports a server whose parallel sizes need more GPUs than it gets with its DRA claims. Earlier
 // releases accepted any claim, so a shortage is a warning like every startupFailure, and only an edit that introduces
 // it is rejected.
-func claimFaults(s server, l roleLayout) []startupFailure {
+func claimedGPUFailures(s server, l roleLayout) []startupFailure {
 	gpus, isKnown := claimedGPUs(s.Server, l.state)
 	if !isKnown {
 		return nil
@@ -179,15 +179,15 @@ func claimFaults(s server, l roleLayout) []startupFailure {
 
 // addedClaimedGPUFailures returns the shortages of claimed GPUs that an edit introduces and that are certain to prevent
 // startup. A model that already has a shortage can still be changed in other ways.
-func addedClaimFaults(state ClusterState, servers, old []server) (added []startupFailure) {
+func addedClaimedGPUFailures(state ClusterState, servers, old []server) (added []startupFailure) {
 	isOld := map[string]bool{}
 	for _, s := range old {
-		for _, fault := range claimFaults(s, roleLayout{state: state}) {
-			isOld[fault.value] = true
+		for _, failure := range claimedGPUFailures(s, roleLayout{state: state}) {
+			isOld[failure.value] = true
 		}
 	}
 	for _, s := range servers {
-		added = append(added, claimFaults(s, s.layoutIn(state))...)
+		added = append(added, claimedGPUFailures(s, s.layoutIn(state))...)
 	}
-	return slices.DeleteFunc(added, func(fault startupFailure) bool { return !fault.isCertain || isOld[fault.value] })
+	return slices.DeleteFunc(added, func(failure startupFailure) bool { return !failure.isCertain || isOld[failure.value] })
 }

@@ -103,8 +103,8 @@ func idleGPUWarnings(servers []server, state ClusterState) (warnings []Warning) 
 
 // shortageWarnings reports a Pod that has fewer devices than parallel workers.
 func shortageWarnings(s server, l roleLayout) []Warning {
-	if faults := claimFaults(s, l); len(faults) > 0 {
-		return []Warning{faults[0].Warning}
+	if failures := claimedGPUFailures(s, l); len(failures) > 0 {
+		return []Warning{failures[0].Warning}
 	}
 	claimed, isKnown := claimedDevices(s.Server, l.state)
 	if !isKnown || s.ReachesOtherDevices() {

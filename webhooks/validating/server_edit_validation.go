@@ -31,19 +31,19 @@ var (
 
 // addedFailures returns the startup failures that an edit introduces and that are certain to occur. A model that
 // already has such a failure can still be changed in other ways.
-func addedFaults(servers, old []server) (added []startupFailure) {
+func addedFailures(servers, old []server) (added []startupFailure) {
 	type identity struct{ rule, value string }
 	isOld := map[identity]bool{}
 	for _, s := range old {
-		for _, fault := range append(startFaults(s), joinedArgumentFaults(s)...) {
-			isOld[identity{fault.Rule, fault.value}] = true
+		for _, failure := range append(startupFailures(s), joinedArgumentFailures(s)...) {
+			isOld[identity{failure.Rule, failure.value}] = true
 		}
 	}
 	for _, s := range servers {
-		for _, fault := range append(startFaults(s), joinedArgumentFaults(s)...) {
-			isCertain := fault.isCertain || fault.isShownBy != nil && slices.ContainsFunc(old, fault.isShownBy)
-			if isCertain && !isOld[identity{fault.Rule, fault.value}] && len(added) < maxErrors {
-				added = append(added, fault)
+		for _, failure := range append(startupFailures(s), joinedArgumentFailures(s)...) {
+			isCertain := failure.isCertain || failure.isConfirmedBy != nil && slices.ContainsFunc(old, failure.isConfirmedBy)
+			if isCertain && !isOld[identity{failure.Rule, failure.value}] && len(added) < maxErrors {
+				added = append(added, failure)
 			}
 		}
 	}
@@ -52,7 +52,7 @@ func addedFaults(servers, old []server) (added []startupFailure) {
 
 // joinedArgumentFailures returns the findings of argumentWarnings that keep an engine from starting. A flag that
 // contains a space or starts with a typographic dash is unknown to the engine.
-func joinedArgumentFaults(s server) (faults []startupFailure) {
+func joinedArgumentFailures(s server) (failures []startupFailure) {
 	if !s.IsCertain() {
 		return nil
 	}
@@ -65,23 +65,23 @@ func joinedArgumentFaults(s server) (faults []startupFailure) {
 		isMisspelled := flagWithSpace.MatchString(word) || flagWithDash.MatchString(word)
 		// Python treats everything after a one-letter flag as its value, so "-O 3" works.
 		isShortFlag := len(word) > 2 && word[0] == '-' && word[2] == ' '
-		if isMisspelled && !isShortFlag && len(faults) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
+		if isMisspelled && !isShortFlag && len(failures) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
 			warning := argumentWarnings([]string{word}, path)[0]
 			warning.Field = path.Index(i).String()
-			faults = append(faults, startupFailure{Warning: warning, value: word, isCertain: true})
+			failures = append(failures, startupFailure{Warning: warning, value: word, isCertain: true})
 		}
 	}
-	return faults
+	return failures
 }
 
 // rejectFailures replaces the warnings for the given startup failures with errors. In each error, cause precedes the
 // failure's own message.
-func refuse(faults []startupFailure, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
-	for _, fault := range faults {
-		warnings = slices.DeleteFunc(warnings, func(w Warning) bool { return w == fault.Warning })
+func rejectFailures(failures []startupFailure, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
+	for _, failure := range failures {
+		warnings = slices.DeleteFunc(warnings, func(w Warning) bool { return w == failure.Warning })
 		errs = append(errs, &field.Error{
-			Type: field.ErrorTypeForbidden, Field: fault.Field, BadValue: "", Origin: ruleEditCannotStart.ID,
-			Detail: ruleEditCannotStart.Requirement + ": " + cause + strings.TrimSuffix(fault.Message, acceptedAsUnchanged),
+			Type: field.ErrorTypeForbidden, Field: failure.Field, BadValue: "", Origin: ruleEditCannotStart.ID,
+			Detail: ruleEditCannotStart.Requirement + ": " + cause + strings.TrimSuffix(failure.Message, acceptedAsUnchanged),
 		})
 	}
 	return errs, warnings
@@ -96,11 +96,11 @@ func refuse(faults []startupFailure, cause string, errs field.ErrorList, warning
 func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, state ClusterState, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	running := old
 	if engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
-		faults := pluginFaults(ms, warnings)
-		errs, warnings = refuse(faults, pluginTakesEffect, errs, warnings)
+		failures := pluginFailures(ms, warnings)
+		errs, warnings = rejectFailures(failures, pluginTakesEffect, errs, warnings)
 		if ignoresPlugins(old) {
 			running = engineplugin.WithoutPlugins(old)
-			if len(faults) == 0 {
+			if len(failures) == 0 {
 				warnings = append(warnings, entrypointWarnings(ms)...)
 			}
 		}
@@ -112,7 +112,7 @@ func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, state ClusterState
 		servers = slices.DeleteFunc(servers, func(s server) bool { return !s.IsCertain() })
 	}
 	edited := modelServingServers(ms)
-	return refuse(append(addedFaults(edited, servers), addedClaimFaults(state, edited, servers)...), "", errs, warnings)
+	return rejectFailures(append(addedFailures(edited, servers), addedClaimedGPUFailures(state, edited, servers)...), "", errs, warnings)
 }
 
 // changesRevision reports whether an edit creates a new revision, which makes the engine plugins expand the templates
@@ -133,7 +133,7 @@ func ignoresPlugins(ms *workloadv1alpha1.ModelServing) bool {
 // pluginFailures selects the warnings for preexisting errors that will keep the engine from starting once a plugin
 // changes its command. Admission rejects these errors in new objects, so a model that has one has never run with its
 // plugin.
-func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults []startupFailure) {
+func pluginFailures(ms *workloadv1alpha1.ModelServing, warnings []Warning) (failures []startupFailure) {
 	for _, r := range engineRoles(ms) {
 		if r.entry == nil {
 			continue // The plugin leaves this role alone.
@@ -149,13 +149,13 @@ func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults
 		getsBadName := r.entry.Engine == engine.SGLang && r.entry.IsDirect() && len(served) > 0 && strings.Contains(served[0], ":")
 		for _, w := range warnings {
 			isOfRole := slices.Contains(fatal, w.Rule) && strings.HasPrefix(w.Field, r.path.String()+".")
-			isKnown := slices.ContainsFunc(faults, func(fault startupFailure) bool { return fault.Warning == w })
+			isKnown := slices.ContainsFunc(failures, func(failure startupFailure) bool { return failure.Warning == w })
 			if (isOfRole || getsBadName && w.Rule == ruleEngineName.ID) && !isKnown {
-				faults = append(faults, startupFailure{Warning: w})
+				failures = append(failures, startupFailure{Warning: w})
 			}
 		}
 	}
-	return faults
+	return failures
 }
 
 const pluginTakesEffect = "the plugin, which earlier releases ignored, now takes effect; remove it, or correct this: "

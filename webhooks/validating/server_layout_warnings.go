@@ -28,7 +28,7 @@ type roleLayout struct {
 	state ClusterState
 	// isCandidate marks a copy that tries out another number of workers. Such a copy does not create candidates of its
 	// own.
-	isTrial bool
+	isCandidate bool
 }
 
 func (s server) layoutIn(state ClusterState) roleLayout {
@@ -50,24 +50,24 @@ func (l roleLayout) alone() roleLayout {
 func (l roleLayout) isBroken(servers []server) bool {
 	isRejected := func(r engineRole) bool { return r.entry != nil && len(validateLayout(r, roleLayout{})) > 0 }
 	return servers[0].hasPlugin && slices.ContainsFunc(engineRoles(l.alone().ms), isRejected) ||
-		slices.ContainsFunc(servers, func(s server) bool { return len(rankFaults(s)) > 0 })
+		slices.ContainsFunc(servers, func(s server) bool { return len(rankFailures(s)) > 0 })
 }
 
 // orSetWorkers returns the advice to change workerReplicas so that a replica has the given number of Pods, prefixed with separator. It
 // returns "" if the role would still get an error or warning about its ranks or GPUs.
 func (l roleLayout) orSetWorkers(separator string, pods int) string {
-	if l.ms == nil || l.isTrial || pods < 1 || pods > math.MaxInt16 {
+	if l.ms == nil || l.isCandidate || pods < 1 || pods > math.MaxInt16 {
 		return ""
 	}
 	advice := fmt.Sprintf("%s%s from %d to %d", separator, adviceSetWorkers, l.role().WorkerReplicas, pods-1)
-	trial := l.alone()
-	trial.isTrial, trial.role().WorkerReplicas = true, int32(pods-1)
-	if trial.works() {
+	candidate := l.alone()
+	candidate.isCandidate, candidate.role().WorkerReplicas = true, int32(pods-1)
+	if candidate.passesChecks() {
 		return advice
 	}
 	// If the user has set --nnodes, it must change together with workerReplicas.
-	*trial.role() = *trial.role().DeepCopy()
-	for _, template := range []*workloadv1alpha1.PodTemplateSpec{&trial.role().EntryTemplate, trial.role().WorkerTemplate} {
+	*candidate.role() = *candidate.role().DeepCopy()
+	for _, template := range []*workloadv1alpha1.PodTemplateSpec{&candidate.role().EntryTemplate, candidate.role().WorkerTemplate} {
 		if template == nil {
 			continue
 		}
@@ -75,7 +75,7 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 			s.Container().Args = append(s.Container().Args, fmt.Sprint("--nnodes=", pods)) // The last occurrence of a flag wins.
 		}
 	}
-	if trial.works() {
+	if candidate.passesChecks() {
 		return fmt.Sprintf("%s and --nnodes to %d", advice, pods)
 	}
 	return ""
@@ -83,7 +83,7 @@ func (l roleLayout) orSetWorkers(separator string, pods int) string {
 
 // passesChecks reports whether a candidate copy, with another number of workers, passes the rank and GPU checks. It
 // ignores warnNoGPU, because changing the number of workers does not add GPUs.
-func (l roleLayout) works() bool {
+func (l roleLayout) passesChecks() bool {
 	servers := modelServingServers(l.ms)
 	if role := l.role(); role.WorkerReplicas > 0 && role.WorkerTemplate == nil && !servers[0].hasPlugin {
 		return false // Only a plugin derives a template for the workers.
@@ -112,12 +112,12 @@ func (l roleLayout) warnings(servers []server) (warnings []Warning) {
 	for _, s := range servers {
 		shortages = append(shortages, shortageWarnings(s, l)...)
 	}
-	isBroken := l.isBroken(servers)
-	if !isBroken {
+	hasErrors := l.isBroken(servers)
+	if !hasErrors {
 		warnings = l.rankWarnings(servers)
 	}
 	switch {
-	case isBroken || len(warnings) > 0:
+	case hasErrors || len(warnings) > 0:
 		return append(warnings, slices.DeleteFunc(shortages, func(w Warning) bool { return w.Rule != warnNoGPU.ID })...)
 	case len(shortages) > 0:
 		return shortages
@@ -127,18 +127,18 @@ func (l roleLayout) warnings(servers []server) (warnings []Warning) {
 }
 
 func (l roleLayout) rankWarnings(servers []server) []Warning {
-	fault := l.replica(servers[0]).RankProblem()
-	if fault == nil {
+	failure := l.replica(servers[0]).RankProblem()
+	if failure == nil {
 		return nil
 	}
 	at := servers[0]
-	if worker := servers[len(servers)-1]; fault.Pod > 0 && worker.IsWorker {
+	if worker := servers[len(servers)-1]; failure.Pod > 0 && worker.IsWorker {
 		written := l.role().WorkerTemplate.Spec.Containers[worker.Index]
 		if len(written.Command)+len(written.Args) > 0 {
 			at = worker
 		}
 	}
-	return []Warning{warnReplicaRanks.warn(at.argsPath, "%s: %s%s", fault.Problem, fault.Fix, l.orSetWorkers(", or ", fault.Nodes))}
+	return []Warning{warnReplicaRanks.warn(at.argsPath, "%s: %s%s", failure.Problem, failure.Fix, l.orSetWorkers(", or ", failure.Nodes))}
 }
 
 // replica builds an engine.Replica from the Pods that Gangway would create, because the templates lack the flags and variables that

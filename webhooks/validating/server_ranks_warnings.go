@@ -23,7 +23,7 @@ var (
 )
 
 // rankFailures reports data parallelism flags that conflict with each other or are incomplete.
-func rankFaults(s server) []startupFailure {
+func rankFailures(s server) []startupFailure {
 	if s.hasPlugin && joinsServers(s.Server) {
 		return nil // validateLayout rejects conflicting flags in this case.
 	}

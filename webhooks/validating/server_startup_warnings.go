@@ -62,11 +62,11 @@ type startupFailure struct {
 	isCertain bool
 	// isConfirmedBy reports whether an old server, which the edit replaces, proves that the failure is certain. It can
 	// be nil.
-	isShownBy func(old server) bool
+	isConfirmedBy func(old server) bool
 }
 
-func startFaults(s server) []startupFailure {
-	return slices.Concat(unsetVariableFaults(s), shellVariableFaults(s), numberFaults(s), dtypeFaults(s), shutdownFaults(s), commandFaults(s), rankFaults(s))
+func startupFailures(s server) []startupFailure {
+	return slices.Concat(unsetVariableFailures(s), shellVariableFailures(s), numberFailures(s), dtypeFailures(s), shutdownFailures(s), commandFailures(s), rankFailures(s))
 }
 
 // counterparts maps LeaderWorkerSet environment variables to their ModelServing equivalents.
@@ -74,23 +74,23 @@ var counterparts = map[string]string{
 	"LWS_GROUP_SIZE": names.EnvGroupSize, "LWS_WORKER_INDEX": names.EnvWorkerIndex, "LWS_LEADER_ADDRESS": names.EnvEntryAddress,
 }
 
-func unsetVariableFaults(s server) (faults []startupFailure) {
+func unsetVariableFailures(s server) (failures []startupFailure) {
 	vital := vitalVariables(s)
 	check := func(c *corev1.Container, path *field.Path, isServer bool) {
 		for _, name := range commandline.Unset(c) {
-			if len(faults) >= maxErrors {
+			if len(failures) >= maxErrors {
 				return
 			}
-			fault := startupFailure{Warning: warnUnsetVariable.warn(path, "%s is not set: %s", clip(name), variableFix(s, name)), value: name}
+			failure := startupFailure{Warning: warnUnsetVariable.warn(path, "%s is not set: %s", clip(name), variableFix(s, name)), value: name}
 			if commandline.IsOfLeaderWorkerSet(name) {
-				fault.value = "LWS_" // Treat them as one failure: a policy that injects one LWS_ variable injects the others too.
+				failure.value = "LWS_" // Treat them as one failure: a policy that injects one LWS_ variable injects the others too.
 			}
 			if isServer && slices.Contains(vital, name) && len(c.EnvFrom) == 0 {
-				fault.isCertain = commandline.IsOfLeaderWorkerSet(name)
+				failure.isCertain = commandline.IsOfLeaderWorkerSet(name)
 				// If the old object had to set the variable itself, nothing else injects it.
-				fault.isShownBy = func(old server) bool { return old.sets(name) }
+				failure.isConfirmedBy = func(old server) bool { return old.sets(name) }
 			}
-			faults = append(faults, fault)
+			failures = append(failures, failure)
 		}
 	}
 	for i := range s.pod.InitContainers {
@@ -103,7 +103,7 @@ func unsetVariableFaults(s server) (faults []startupFailure) {
 			check(&s.pod.Containers[i], s.podPath.Child("containers").Index(i), false)
 		}
 	}
-	return faults
+	return failures
 }
 
 func variableFix(s server, name string) string {
@@ -143,11 +143,11 @@ func vitalVariables(s server) (vital []string) {
 // shellVariable matches an argument whose value starts with $NAME or ${NAME}, which only a shell would expand.
 var shellVariable = regexp.MustCompile(`^(?:-\S+=)?(\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\})`)
 
-func shellVariableFaults(s server) (faults []startupFailure) {
+func shellVariableFailures(s server) (failures []startupFailure) {
 	numbers := s.NumberFlags()
 	for i, word := range s.Written().Words {
 		match := shellVariable.FindStringSubmatch(word)
-		if match == nil || len(faults) >= maxErrors {
+		if match == nil || len(failures) >= maxErrors {
 			continue
 		}
 		name := match[2] + match[3]
@@ -155,16 +155,16 @@ func shellVariableFaults(s server) (faults []startupFailure) {
 			continue // weightsCommandWarnings reports this case.
 		}
 		isNumber := slices.ContainsFunc(numbers, func(flag commandline.Flag) bool { return flag.Index+len(flag.Words)-1 == i })
-		faults = append(faults, startupFailure{
+		failures = append(failures, startupFailure{
 			Warning: warnUnsetVariable.warn(s.argsPath, "%s is not expanded without a shell: "+
 				"write $(%s), and set it in env", clip(match[1]), clip(name)),
 			value: match[1], isCertain: s.IsCertain() && (isNumber || i == s.PositionalModel()),
 		})
 	}
-	return faults
+	return failures
 }
 
-func numberFaults(s server) (faults []startupFailure) {
+func numberFailures(s server) (failures []startupFailure) {
 	if !s.IsDirect() && !s.IsInScript() {
 		return nil // The flags may belong to a wrapper program.
 	}
@@ -172,13 +172,13 @@ func numberFaults(s server) (faults []startupFailure) {
 		_, isNumber := commandline.Integer(flag.Value)
 		hasOwnRule := s.service != nil && vllmspec.IsShutdownFlag(flag.Name)
 		if !isNumber && engine.IsReadable(flag.Value) && !hasOwnRule {
-			faults = append(faults, startupFailure{
+			failures = append(failures, startupFailure{
 				Warning: warnNoNumber.warn(s.pathOf(flag), "%s is set to %q: %s", flag.Name, clip(flag.Value), warnNoNumber.Fix),
 				value:   flag.Name + "=" + flag.Value, isCertain: s.IsCertain(),
 			})
 		}
 	}
-	return faults
+	return failures
 }
 
 // isOfficial reports whether the server's arguments certainly reach an official vLLM image, rather than a vendor's
@@ -187,7 +187,7 @@ func (s server) isOfficial() bool {
 	return s.IsCertain() && engine.IsOfficialVLLMImage(s.Container().Image)
 }
 
-func dtypeFaults(s server) []startupFailure {
+func dtypeFailures(s server) []startupFailure {
 	flag, found := s.Last("--dtype")
 	if !found || s.Engine == nil || len(s.Engine.DTypes) == 0 || slices.Contains(s.Engine.DTypes, flag.Value) || !engine.IsReadable(flag.Value) {
 		return nil
@@ -202,7 +202,7 @@ func dtypeFaults(s server) []startupFailure {
 	}}
 }
 
-func shutdownFaults(s server) []startupFailure {
+func shutdownFailures(s server) []startupFailure {
 	image := s.Container().Image
 	if s.Engine != engine.VLLM || !s.Has(engine.VLLMShutdownFlag) || engine.VLLMShutdownSupport(image) != engine.Unsupported {
 		return nil
@@ -219,11 +219,11 @@ var anyArgument = regexp.MustCompile(`\$\{?[@*\d]`)
 
 // commandFailures reports a command that does not start the engine with its model and arguments. For a VLLMService,
 // Gangway generates the arguments, and spec.command must pass them on.
-func commandFaults(s server) []startupFailure {
+func commandFailures(s server) []startupFailure {
 	if s.service != nil {
-		return vllmCommandFaults(s)
+		return vllmCommandFailures(s)
 	}
-	fault := func(isCertain bool, fix string, args ...any) []startupFailure {
+	failure := func(isCertain bool, fix string, args ...any) []startupFailure {
 		return []startupFailure{{Warning: warnIncompleteCommand.warn(s.argsPath, fix, args...), value: fmt.Sprintf(fix, args...), isCertain: isCertain}}
 	}
 	words := slices.Concat(s.Container().Command, s.Container().Args)
@@ -233,23 +233,23 @@ func commandFaults(s server) []startupFailure {
 	switch {
 	case s.Engine != nil && dropsArguments:
 		isBare := !strings.ContainsAny(script[0], " \t\n") && s.Engine.IsProgram(script[0])
-		return fault(isBare, "the shell drops %s: make them part of its script", flowList(script[1:]))
+		return failure(isBare, "the shell drops %s: make them part of its script", flowList(script[1:]))
 	case s.LacksSubcommand():
-		return fault(len(s.Container().Command) > 0, `add "serve" after %q`, clip(words[0]))
+		return failure(len(s.Container().Command) > 0, `add "serve" after %q`, clip(words[0]))
 	case s.RepeatsEntrypoint():
-		return fault(engine.RunsVLLMServe(s.Container().Image, nil),
+		return failure(engine.RunsVLLMServe(s.Container().Image, nil),
 			"the image starts vLLM, which treats %q as its model: begin args with the model, or move the executable to command", clip(words[0]))
 	case s.LacksEntrypoint() && !s.hasPlugin:
-		faults := fault(false, "the image does not start a server: set command to [%s, serve], or add the %[1]s plugin", s.Engine.Name)
+		failures := failure(false, "the image does not start a server: set command to [%s, serve], or add the %[1]s plugin", s.Engine.Name)
 		// The first argument could also be a program to run, unless it is a flag or was the model in the old version.
-		faults[0].isShownBy = func(old server) bool {
+		failures[0].isConfirmedBy = func(old server) bool {
 			return old.IsCertain() && (len(words) == 0 || commandline.IsFlag(words[0]) || s.WrittenModel() == old.WrittenModel())
 		}
-		return faults
+		return failures
 	case s.LacksModel() && s.Engine.NeedsModel && !s.hasPlugin:
 		// A word between the flags may be the model, except that the Python module does not take a positional model.
 		mayHaveModel := !s.IsModule() && slices.ContainsFunc(s.Arguments().Words, func(word string) bool { return !commandline.IsFlag(word) })
-		return fault(s.IsCertain() && !mayHaveModel, "specify a model as the first argument or with %s", s.Engine.ModelFlag[0])
+		return failure(s.IsCertain() && !mayHaveModel, "specify a model as the first argument or with %s", s.Engine.ModelFlag[0])
 	default:
 		return nil
 	}

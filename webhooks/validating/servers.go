@@ -117,8 +117,8 @@ func serverWarnings(servers ...server) (warnings []Warning) {
 		if len(warnings) >= maxErrors {
 			break
 		}
-		for _, fault := range startFaults(s) {
-			warnings = append(warnings, fault.Warning)
+		for _, failure := range startupFailures(s) {
+			warnings = append(warnings, failure.Warning)
 		}
 		warnings = slices.Concat(warnings, joinedConfigWarnings(s), listenWarnings(s), engineCORSWarnings(s))
 	}

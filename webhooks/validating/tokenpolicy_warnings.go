@@ -79,7 +79,7 @@ func tokenPolicyWarnings(p *gangwayv1alpha1.TokenPolicy) (warnings []Warning) {
 	if p.Spec.Scope == tokenpolicy.ScopeModel && len(policies.ClientRates(&p.Spec)) > 0 {
 		warnings = append(warnings, warnSharedCounter.warn(path.Child("clients"), "%s", warnSharedCounter.Fix))
 	}
-	warnings = append(warnings, signInWarnings(&p.Spec, path)...)
+	warnings = append(warnings, jwtWarnings(&p.Spec, path)...)
 	hasHeader := func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.UserHeader != "" }
 	if i := slices.IndexFunc(p.Spec.Clients, hasHeader); i >= 0 && p.Spec.APIKeys == nil {
 		warnings = append(warnings, warnHeaderWithoutKeys.warn(path.Child("clients").Index(i).Child("userHeader"), "%s", warnHeaderWithoutKeys.Fix))
@@ -94,7 +94,7 @@ func tokenPolicyWarnings(p *gangwayv1alpha1.TokenPolicy) (warnings []Warning) {
 
 // jwtWarnings warns about mistakes in a TokenPolicy's JWT issuers and claim values. It names only the first claim value
 // that violates each rule, because all values often have the same mistake.
-func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []Warning {
+func jwtWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []Warning {
 	hasValues := func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.ClaimValues != nil }
 	if i := slices.IndexFunc(spec.Clients, hasValues); i >= 0 && len(spec.JWT) == 0 {
 		return []Warning{warnValuesWithoutJWT.warn(path.Child("clients").Index(i).Child("claimValues"), "%s", warnValuesWithoutJWT.Fix)}
@@ -115,8 +115,8 @@ func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []W
 		}
 	}
 	for i, issuer := range spec.JWT {
-		if fault := policies.AuthorityWithoutTLS(&issuer); fault != "" {
-			withoutTLS = append(withoutTLS, warnAuthorityWithoutTLS.warn(path.Child("jwt").Index(i).Child("caConfigMap"), "%s", fault))
+		if failure := policies.AuthorityWithoutTLS(&issuer); failure != "" {
+			withoutTLS = append(withoutTLS, warnAuthorityWithoutTLS.warn(path.Child("jwt").Index(i).Child("caConfigMap"), "%s", failure))
 		}
 		// Skip this warning if a claim value lacks its issuer prefix, which already explains why the issuer has no
 		// clients.

@@ -34,7 +34,7 @@ func vllmCommandLineWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Pat
 		containerCommandLineWarnings(s.InitContainers, spec.Child("initContainers")))
 }
 
-func vllmCommandFaults(s server) []startupFailure {
+func vllmCommandFailures(s server) []startupFailure {
 	command := s.service.Command
 	fix := vllmCommandFix(command)
 	if fix == "" {

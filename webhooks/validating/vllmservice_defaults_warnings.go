@@ -56,18 +56,18 @@ func smallDefaultWarnings(v, old *aiinfrav1alpha1.VLLMService) []Warning {
 // apply show what the user wrote.
 func manifestLacks(v *aiinfrav1alpha1.VLLMService, arg aiinfrav1alpha1.EngineArg) bool {
 	manifest, wasApplied := v.Annotations[corev1.LastAppliedConfigAnnotation]
-	isNamed := hasMember([]byte(manifest), "spec", "engineArgs", string(arg))
+	isNamed := hasJSONField([]byte(manifest), "spec", "engineArgs", string(arg))
 	for _, entry := range v.ManagedFields {
 		if entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
 			wasApplied = true
 			fields, _ := entry.FieldsV1.MarshalJSON() // This cannot fail, because the value was decoded from JSON.
-			isNamed = isNamed || hasMember(fields, "f:spec", "f:engineArgs", "f:"+string(arg))
+			isNamed = isNamed || hasJSONField(fields, "f:spec", "f:engineArgs", "f:"+string(arg))
 		}
 	}
 	return wasApplied && !isNamed
 }
 
-func hasMember(document []byte, path ...string) bool {
+func hasJSONField(document []byte, path ...string) bool {
 	var object map[string]any
 	if err := json.Unmarshal(document, &object); err != nil {
 		return false

@@ -42,7 +42,7 @@ var (
 func validateEngine(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.ErrorList {
 	path, e := spec.Child("engineArgs"), &s.EngineArgs
 	var errs field.ErrorList
-	if u := e.GPUMemoryUtilization; u != "" && !isShare(u) {
+	if u := e.GPUMemoryUtilization; u != "" && !isFraction(u) {
 		errs = append(errs, ruleGPUMemory.invalid(path.Child("gpuMemoryUtilization"), u, `use a value such as "0.9"`))
 	}
 	for _, n := range []struct {
@@ -78,12 +78,12 @@ func validateEngine(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.
 
 var decimal = regexp.MustCompile(`^(\d{1,10}(\.\d{0,20})?|\.\d{1,20})$`)
 
-func isShare(s string) bool {
+func isFraction(s string) bool {
 	if !decimal.MatchString(s) {
 		return false
 	}
-	share, err := strconv.ParseFloat(s, 64)
-	return err == nil && share > 0 && share <= 1
+	fraction, err := strconv.ParseFloat(s, 64)
+	return err == nil && fraction > 0 && fraction <= 1
 }
 
 // flagField is a vLLM flag that Gangway sets from a field of the VLLMService's spec.

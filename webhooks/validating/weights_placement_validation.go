@@ -44,7 +44,7 @@ var (
 )
 
 // validateWeightsLocation validates claimName and hostPath, which determine where the weights are stored.
-func validateWeightsPlace(w *workloadv1alpha1.WeightsSpec) (errs field.ErrorList) {
+func validateWeightsLocation(w *workloadv1alpha1.WeightsSpec) (errs field.ErrorList) {
 	if w.ClaimName != "" && !isObjectName(w.ClaimName) {
 		errs = append(errs, ruleClaimName.invalid(weightsPath.Child("claimName"), withoutCredentials(w.ClaimName), "%s", ruleClaimName.Fix))
 	}

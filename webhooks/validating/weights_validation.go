@@ -73,7 +73,7 @@ func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) fie
 	errs := validateWeightsModel(w.Model, modelPath, weightsEntry{weightsPath})
 	errs = append(errs, validateChoiceOfFiles(w.Revision, w.Include, weightsPath)...)
 	errs = append(errs, validateAdditionalWeights(w)...)
-	errs = append(errs, validateWeightsPlace(w)...)
+	errs = append(errs, validateWeightsLocation(w)...)
 	errs = append(errs, validateJobPod(w.JobPod)...)
 	if w.SecretName != "" && !isObjectName(w.SecretName) {
 		// Never show the value. It may be a mirror's token, which can have any format and so cannot be masked.

@@ -22,13 +22,13 @@ var warnZeroLosesRevisions = newRule(Rule{
 // partition would give new Pods. The replicas would then come back with different revisions.
 func zeroReplicasWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	goesToZero := ptr.Deref(ms.Spec.Replicas, 1) == 0 && ptr.Deref(old.Spec.Replicas, 1) > 0
-	if !goesToZero || old.Status.Replicas == 0 || !hasRevisionsOfItsPast(old) {
+	if !goesToZero || old.Status.Replicas == 0 || !losesRevisionsAtZero(old) {
 		return nil
 	}
 	return []Warning{warnZeroLosesRevisions.warn(field.NewPath("spec", "replicas"), "%s", warnZeroLosesRevisions.Fix)}
 }
 
-func hasRevisionsOfItsPast(ms *workloadv1alpha1.ModelServing) bool {
+func losesRevisionsAtZero(ms *workloadv1alpha1.ModelServing) bool {
 	st, isPaused := &ms.Status, rollout.IsPaused(&ms.Spec)
 	if !isPaused && meta.IsStatusConditionTrue(st.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
 		return false // A running rollout is about to replace the old revisions anyway.

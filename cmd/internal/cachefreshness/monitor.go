@@ -28,7 +28,7 @@ const (
 	probesInARow = 2
 	// fastResponse is how quickly the API server must respond to probes for a stale replica to become fresh. It is well
 	// below probeTimeout, so that a slow API server does not make the state flap.
-	promptAnswer = probeTimeout / 2
+	fastResponse = probeTimeout / 2
 	// catchUpLimit is the longest that a replica waits to catch up while the API server is responding. A longer delay
 	// has another cause, such as a deleted CRD, which affects all replicas alike and must not take them all out of
 	// service.
@@ -54,7 +54,7 @@ type Monitor struct {
 	lastContact, reachableSince time.Time
 	// failures counts the latest consecutive failed probes, and fastResponses counts the latest consecutive probes that
 	// succeeded quickly.
-	failures, promptAnswers int
+	failures, fastResponses int
 	// fresh is cancelled when the replica becomes stale. staleSince is then the time of the last contact with the API
 	// server.
 	fresh      context.Context
@@ -132,7 +132,7 @@ func (m *Monitor) Start(ctx context.Context) error {
 		case err != nil:
 			m.recordFailure(err)
 		default:
-			m.recordAnswer(sent)
+			m.recordSuccess(sent)
 		}
 		select {
 		case <-ctx.Done():
@@ -147,7 +147,7 @@ func (m *Monitor) recordFailure(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.failures++
-	m.promptAnswers, m.reachableSince = 0, time.Now()
+	m.fastResponses, m.reachableSince = 0, time.Now()
 	isLost := m.failures >= probesInARow && time.Since(m.lastContact) >= staleAfter
 	if isLost && m.fresh.Err() == nil {
 		m.staleSince = m.lastContact
@@ -156,16 +156,16 @@ func (m *Monitor) recordFailure(err error) {
 	}
 }
 
-func (m *Monitor) recordAnswer(sent time.Time) {
+func (m *Monitor) recordSuccess(sent time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	previousContact := m.lastContact
 	m.failures, m.lastContact = 0, sent
-	m.promptAnswers++
-	if time.Since(sent) > promptAnswer {
-		m.promptAnswers = 0
+	m.fastResponses++
+	if time.Since(sent) > fastResponse {
+		m.fastResponses = 0
 	}
-	if m.fresh.Err() == nil || m.promptAnswers < probesInARow {
+	if m.fresh.Err() == nil || m.fastResponses < probesInARow {
 		return
 	}
 	// In a busy cluster, some change is always being processed, so consider only the changes from before the previous

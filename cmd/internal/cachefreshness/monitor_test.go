@@ -123,7 +123,7 @@ func TestLatencyAroundTheTimeoutChangesNoState(t *testing.T) {
 
 func TestSuspendedProcessIsNotStaleAfterOneTimeout(t *testing.T) {
 	m := New(logr.Discard())
-	m.recordAnswer(time.Now().Add(-time.Hour))
+	m.recordSuccess(time.Now().Add(-time.Hour))
 	m.recordFailure(context.DeadlineExceeded)
 	if err := m.Err(); err != nil {
 		t.Error(err)

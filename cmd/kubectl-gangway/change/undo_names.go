@@ -139,7 +139,7 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 		switch {
 		case v.isNewAdapter(name) && routedAliases[name] != "":
 			formerAliases = append(formerAliases, name)
-		case v.isNewAdapter(name) && mayBeAnswered(name, observed.Pods):
+		case v.isNewAdapter(name) && mayBeServed(name, observed.Pods):
 			return nil, nil, fmt.Errorf("that revision does not have the adapter %q; to stop serving the adapter, remove it from gatewayRef.models first", name)
 		case v.isNewAdapter(name): // The adapter never started serving, so it is dropped with its revision.
 		case v.isNewerModel(name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
@@ -190,7 +190,7 @@ func (v versions) earlierModels(staying []string) []string {
 
 // mayBeServed reports whether the model may currently be serving the given name. It returns false only if the model has
 // Pods and no Ready Pod lists that name in its flags.
-func mayBeAnswered(name string, pods []*corev1.Pod) bool {
-	answers := func(p *corev1.Pod) bool { return state.IsReady(p) && engine.Read(&p.Spec).Names().Lists(name) }
-	return len(pods) == 0 || slices.ContainsFunc(pods, answers)
+func mayBeServed(name string, pods []*corev1.Pod) bool {
+	serves := func(p *corev1.Pod) bool { return state.IsReady(p) && engine.Read(&p.Spec).Names().Lists(name) }
+	return len(pods) == 0 || slices.ContainsFunc(pods, serves)
 }

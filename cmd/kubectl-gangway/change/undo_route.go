@@ -65,7 +65,7 @@ func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly vers
 	if r.ms.Spec.GatewayRef == nil && versions.ms.Spec.GatewayRef != nil {
 		// The restored gatewayRef already contains the target's model names, but another model may have taken them
 		// since.
-		return "", r.refusal(r.checkNamesAreFree(versions.ms))
+		return "", r.rejection(r.checkNamesAreFree(versions.ms))
 	}
 	losesName, hasOtherFlags := versions.losesName(), versions.hasOtherFlags()
 	if !losesName && !hasOtherFlags {
@@ -84,21 +84,21 @@ func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly vers
 		return ", except for the flags derived from spec.gatewayRef, which was " + asJSON(versions.earlierRoute), nil
 	}
 	if versions.ms.Spec.GatewayRef == nil {
-		return "", r.refusal(errOtherFlags)
+		return "", r.rejection(errOtherFlags)
 	}
 	fields, err := versions.earlierFields(observed)
 	if err != nil {
-		return "", r.refusal(err)
+		return "", r.rejection(err)
 	}
 	if err := r.setFields(obj, fields, needsSameFlags); err != nil || len(fields) == 0 {
-		return "", r.refusal(err)
+		return "", r.rejection(err)
 	}
 	fmt.Fprintf(r.warnings, "Warning: the Pods of revision %d need different values in spec.gatewayRef, so undo also sets %s\n", r.target.Revision, asJSON(fields))
 	return "", nil
 }
 
 // rejection returns the error that rejects the rollback because of obstacle, or nil if obstacle is nil.
-func (r rollback) refusal(obstacle error) error {
+func (r rollback) rejection(obstacle error) error {
 	if obstacle == nil {
 		return nil
 	}

@@ -25,8 +25,8 @@ type apiServer struct {
 // Cluster returns a Source that reads from an API server.
 func Cluster(c client.Client, d discovery.DiscoveryInterface) Source { return apiServer{c, d} }
 
-func (c apiServer) HasKind(kind schema.GroupVersionKind) (bool, error) {
-	_, err := c.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
+func (a apiServer) HasKind(kind schema.GroupVersionKind) (bool, error) {
+	_, err := a.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
 	if meta.IsNoMatchError(err) {
 		return false, nil
 	}
@@ -38,15 +38,15 @@ func (c apiServer) HasKind(kind schema.GroupVersionKind) (bool, error) {
 
 // schemaBackoff controls how long to wait for a kind's OpenAPI schema. An API server can serve a new kind for several
 // seconds before it publishes the schema.
-var publication = wait.Backoff{Duration: 250 * time.Millisecond, Steps: 120}
+var schemaBackoff = wait.Backoff{Duration: 250 * time.Millisecond, Steps: 120}
 
 var errNotPublished = errors.New("the API server has not published it; try again")
 
-func (c apiServer) HasSpecField(kind schema.GroupVersionKind, field string) (bool, error) {
+func (a apiServer) HasSpecField(kind schema.GroupVersionKind, field string) (bool, error) {
 	var s *spec.Schema
-	err := retry.OnError(publication, func(err error) bool { return errors.Is(err, errNotPublished) }, func() (err error) {
-		s, err = c.schemaOf(kind)
-		if cached, ok := c.discovery.(discovery.CachedDiscoveryInterface); ok && err != nil {
+	err := retry.OnError(schemaBackoff, func(err error) bool { return errors.Is(err, errNotPublished) }, func() (err error) {
+		s, err = a.schemaOf(kind)
+		if cached, ok := a.discovery.(discovery.CachedDiscoveryInterface); ok && err != nil {
 			cached.Invalidate()
 		}
 		return err
@@ -57,8 +57,8 @@ func (c apiServer) HasSpecField(kind schema.GroupVersionKind, field string) (boo
 	return hasProperty(s, "spec", field), nil
 }
 
-func (c apiServer) schemaOf(kind schema.GroupVersionKind) (*spec.Schema, error) {
-	document, err := openapi3.NewRoot(c.discovery.OpenAPIV3()).GVSpec(kind.GroupVersion())
+func (a apiServer) schemaOf(kind schema.GroupVersionKind) (*spec.Schema, error) {
+	document, err := openapi3.NewRoot(a.discovery.OpenAPIV3()).GVSpec(kind.GroupVersion())
 	if _, missing := errors.AsType[*openapi3.GroupVersionNotFoundError](err); missing {
 		return nil, errNotPublished
 	}

@@ -50,16 +50,16 @@ type withGateway struct {
 	namespace string
 }
 
-func (r withGateway) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
+func (g withGateway) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
 	switch into.(type) {
 	case *gatewayv1.Gateway:
 		return nil
 	case *gatewayv1.GatewayClass:
 		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 	}
-	return r.Reader.Get(ctx, key, into, opts...)
+	return g.Reader.Get(ctx, key, into, opts...)
 }
 
-func (r withGateway) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	return r.Reader.List(ctx, list, append(opts, client.InNamespace(r.namespace))...)
+func (g withGateway) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	return g.Reader.List(ctx, list, append(opts, client.InNamespace(g.namespace))...)
 }

@@ -67,7 +67,7 @@ func (p *planner) appendScaledModels(ctx context.Context, planned []Object) ([]O
 		if err != nil {
 			return nil, err
 		}
-		if model.Result != Unchanged || model.wakes {
+		if model.Result != Unchanged || model.scalesUpFromZero {
 			planned = append(planned, model)
 		}
 	}
@@ -112,15 +112,15 @@ func readScalers(ctx context.Context, from client.Reader, namespace string, inpu
 	}
 	isComplete := err == nil
 	for _, a := range s.Items {
-		rival, err := s.Competitor(ctx, from, &a)
-		knowsRivals := isComplete && err == nil
+		competitor, err := s.Competitor(ctx, from, &a)
+		knowsCompetitors := isComplete && err == nil
 		if apierrors.IsForbidden(err) { // The user may not list HorizontalPodAutoscalers.
-			rival, err = s.Competitor(ctx, memoryclient.New(nil), &a)
+			competitor, err = s.Competitor(ctx, memoryclient.New(nil), &a)
 		}
 		if err != nil {
 			return s, err
 		}
-		if rival == "" && (knowsRivals || !givesWay(&a)) {
+		if competitor == "" && (knowsCompetitors || !defersToOther(&a)) {
 			s.inForce = append(s.inForce, a)
 		}
 	}
@@ -231,7 +231,7 @@ func limitReplicas(all scalers, kind string, target client.Object, replicas int3
 }
 
 // defersToOther reports whether an autoscaler's status says that it leaves its target to another autoscaler.
-func givesWay(a *gangwayv1alpha1.ModelAutoscaler) bool {
+func defersToOther(a *gangwayv1alpha1.ModelAutoscaler) bool {
 	ready := meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady)
 	return ready != nil && ready.Reason == gangwayv1alpha1.ReasonOtherAutoscaler
 }

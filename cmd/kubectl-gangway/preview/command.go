@@ -110,7 +110,7 @@ func (o *options) run(ctx context.Context) error {
 		return err
 	}
 	if o.fromKthena {
-		return o.planMove(ctx)
+		return o.planKthenaMigration(ctx)
 	}
 	input, err := o.readInput()
 	if err != nil {
@@ -160,7 +160,7 @@ func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Un
 	}
 	plan.Objects = append(plan.Objects, rejectedClaims...)
 	if p.applier.cluster != nil {
-		if err := o.addRoom(ctx, p.after.store, p.claims, plan.Objects); err != nil {
+		if err := o.addCapacityReports(ctx, p.after.store, p.claims, plan.Objects); err != nil {
 			return plan, err
 		}
 	}

@@ -69,13 +69,13 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	p.useFinalClaims(&snapshot.Route)
 	o.failsRequests = old != nil && failsRequests(admission.VLLMService(v, old, snapshot.Route))
 	p.after.assumeController(&snapshot.Route) // This comes after the admission check, which must not warn about an assumed controller.
-	if err := p.followWindows(ctx, &snapshot.Route, v.Spec.Replicas, o); err != nil {
+	if err := p.followSchedules(ctx, &snapshot.Route, v.Spec.Replicas, o); err != nil {
 		return err
 	}
 	snapshot, pending := afterDownload(snapshot, p.now)
 	o.Deployment = deployment(snapshot, p.now)
 	o.Deployment.Download, o.Deployment.Writes = pending, append(adoptions, o.Deployment.Writes...)
-	o.demands, o.takesTurns = o.Deployment.demands(v.Namespace, snapshot.Pods), takesTurns(v)
+	o.demands, o.usesSwapping = o.Deployment.demands(v.Namespace, snapshot.Pods), usesSwapping(v)
 	o.needsNewQuota = kueue.ManagesAny(snapshot.Pods)
 	if d := snapshot.Deployment; d != nil {
 		o.Serving = int(d.Status.AvailableReplicas)
@@ -86,7 +86,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 
 // planAfterLoadQuery computes a VLLMService's plan, skipping the few seconds in which a scale-down waits for the
 // Gateway to report each Pod's load. It backdates the query, so that the wait has already expired.
-func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
+func planAfterLoadQuery(s vllm.Snapshot, now time.Time) vllm.Plan {
 	s.VLLMService = s.VLLMService.DeepCopy()
 	conditions := &s.VLLMService.Status.Conditions
 	meta.RemoveStatusCondition(conditions, podreport.ConditionScaleDownPending)
@@ -98,7 +98,7 @@ func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
 // rollout, Gangway pauses it for one reconcile.
 func afterPause(s vllm.Snapshot, paused *appsv1.Deployment, now time.Time) *appsv1.Deployment {
 	s.Deployment = paused
-	for _, sequence := range planAfterSurvey(s, now).Sequences {
+	for _, sequence := range planAfterLoadQuery(s, now).Sequences {
 		for _, a := range slices.Concat(sequence.Stages...) {
 			if written, ok := a.Object.(*appsv1.Deployment); ok {
 				return written
@@ -120,7 +120,7 @@ func workloadActions(p vllm.Plan) (actions []action.Action) {
 }
 
 func deployment(s vllm.Snapshot, now time.Time) *Deployment {
-	d, p := &Deployment{Writes: []forecast.Write{}}, planAfterSurvey(s, now)
+	d, p := &Deployment{Writes: []forecast.Write{}}, planAfterLoadQuery(s, now)
 	after := s.Deployment
 	for _, a := range workloadActions(p) {
 		d.Writes = append(d.Writes, forecast.NewWrite(a))

@@ -14,8 +14,8 @@ import (
 // change.
 func changes(before, after *unstructured.Unstructured) []fields.Change {
 	return slices.Concat([]fields.Change{},
-		fields.Compare("metadata.labels", keys(before.GetLabels()), keys(after.GetLabels())),
-		fields.Compare("metadata.annotations", keys(before.GetAnnotations()), keys(after.GetAnnotations())),
+		fields.Compare("metadata.labels", withoutLastApplied(before.GetLabels()), withoutLastApplied(after.GetLabels())),
+		fields.Compare("metadata.annotations", withoutLastApplied(before.GetAnnotations()), withoutLastApplied(after.GetAnnotations())),
 		changedFields(before, after, "metadata", "finalizers"),
 		changedFields(before, after, "metadata", "ownerReferences"),
 		changedFields(before, after, "spec"),
@@ -24,7 +24,7 @@ func changes(before, after *unstructured.Unstructured) []fields.Change {
 
 // withoutLastApplied returns labels or annotations as a generic map for comparison. It omits kubectl's
 // last-applied-configuration annotation, which differs after every change.
-func keys(values map[string]string) any {
+func withoutLastApplied(values map[string]string) any {
 	all := map[string]any{}
 	for key, value := range values {
 		if key != corev1.LastAppliedConfigAnnotation {

@@ -46,7 +46,7 @@ func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out foot
 
 // addCapacityReports sets Room on each object that needs new Pods, to describe whether they currently fit on the nodes.
 // It reads the nodes only if there is such an object.
-func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inputClaims, objects []Object) error {
+func (o *options) addCapacityReports(ctx context.Context, cluster client.Reader, claims inputClaims, objects []Object) error {
 	first := slices.IndexFunc(objects, func(o Object) bool { return len(o.demands.AtEnd.Pods) > 0 })
 	if first < 0 {
 		return nil
@@ -63,10 +63,10 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, claims inp
 	for i := range objects {
 		if d := objects[i].demands; len(d.AtEnd.Pods) > 0 {
 			var fits bool
-			objects[i].Room, fits = describeRoom(view, d, earlier, objects[i].needsNewQuota)
+			objects[i].Room, fits = describeCapacity(view, d, earlier, objects[i].needsNewQuota)
 			if fits {
 				earlier = earlier.Plus(d.AtEnd)
-			} else if objects[i].takesTurns {
+			} else if objects[i].usesSwapping {
 				objects[i].Room = append(objects[i].Room, "not counted: idle models that would yield their GPUs to this model's first replica when it receives a request")
 			}
 		}
@@ -81,15 +81,15 @@ func readInventory(ctx context.Context, cluster client.Reader, namespace string)
 	return nodeinventory.Read(ctx, cluster, namespace)
 }
 
-func takesTurns(model client.Object) bool {
+func usesSwapping(model client.Object) bool {
 	return modelinfo.UsesSwapping(modelinfo.Of(model).ScaleToZero())
 }
 
 // describeCapacity returns lines that describe whether an object's new Pods fit on the nodes. fits is true if they fit
 // once the rollout is complete, even if its first step does not. earlier is the demand of the preceding objects in the
 // input.
-func describeRoom(view capacity.View, d footprint.Demands, earlier footprint.Demand, needsNewQuota bool) (lines []string, fits bool) {
-	noRoom := func(headline string, a capacity.Account) []string {
+func describeCapacity(view capacity.View, d footprint.Demands, earlier footprint.Demand, needsNewQuota bool) (lines []string, fits bool) {
+	insufficient := func(headline string, a capacity.Account) []string {
 		lines := append([]string{headline}, a.Why...)
 		if len(a.Ways) > 0 {
 			lines = append(lines, "you can "+capacity.Advice(a.Ways))
@@ -98,12 +98,12 @@ func describeRoom(view capacity.View, d footprint.Demands, earlier footprint.Dem
 	}
 	alone := d.AtEnd.Explain(view)
 	if alone.Lack != "" {
-		return noRoom("currently insufficient for "+view.Need(d.AtEnd.Pods), alone), false
+		return insufficient("currently insufficient for "+view.Need(d.AtEnd.Pods), alone), false
 	}
 	if len(earlier.Pods) > 0 {
 		together := d.AtEnd.Plus(earlier).Explain(view)
 		if together.Lack != "" {
-			return noRoom("currently insufficient after adding the new Pods of the models above", together), false
+			return insufficient("currently insufficient after adding the new Pods of the models above", together), false
 		}
 	}
 	if len(d.AtFirst.Pods) > 0 {
@@ -112,7 +112,7 @@ func describeRoom(view capacity.View, d footprint.Demands, earlier footprint.Dem
 			if other := d.WithoutSurge(); len(other.Pods) > 0 && other.Explain(view).Lack == "" {
 				first.Ways = slices.Insert(first.Ways, 0, kueue.StopFirstAdvice(needsNewQuota))
 			}
-			return noRoom("currently insufficient for the first step of the rollout: "+view.Need(d.AtFirst.Pods), first), true
+			return insufficient("currently insufficient for the first step of the rollout: "+view.Need(d.AtFirst.Pods), first), true
 		}
 	}
 	if !footprint.KnowsNodes(view) {

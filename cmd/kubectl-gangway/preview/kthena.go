@@ -21,7 +21,7 @@ import (
 
 // planKthenaMigration shows what Gangway would do with the existing ModelServings after it replaces Kthena. It does not
 // send dry runs, because they would be handled by Kthena's schema and webhooks.
-func (o *options) planMove(ctx context.Context) error {
+func (o *options) planKthenaMigration(ctx context.Context) error {
 	namespace, enforced, err := o.Config.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
 		return fmt.Errorf("read the kubeconfig: %w", err)

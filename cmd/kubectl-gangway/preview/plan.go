@@ -84,10 +84,10 @@ type Object struct {
 	steps   []*step
 	demands footprint.Demands
 	// usesSwapping is true if the model uses model swapping, which yieldSeconds enables.
-	takesTurns bool
+	usesSwapping bool
 	// scalesUpFromZero is true if the model is scaled to zero, and an autoscaler schedule in the input would activate
 	// it.
-	wakes bool
+	scalesUpFromZero bool
 	// failsRequests is true if the change can make requests fail even while Pods are serving. A warning explains why.
 	failsRequests bool
 	// needsNewQuota is true if a replica that the rollout stops does not pass its Kueue quota to its replacement.
@@ -200,7 +200,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	p.useFinalClaims(&snapshot.Route)
 	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, snapshot.Route, snapshot.Gang.PodGroups))
 	p.after.assumeController(&snapshot.Route) // This comes after the admission check, which must not warn about an assumed controller.
-	if err := p.followWindows(ctx, &snapshot.Route, ms.Spec.Replicas, o); err != nil {
+	if err := p.followSchedules(ctx, &snapshot.Route, ms.Spec.Replicas, o); err != nil {
 		return err
 	}
 	in := forecast.Input{Snapshot: snapshot, Now: p.now}
@@ -209,7 +209,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
-	o.demands, o.takesTurns = footprint.OfModelServing(in, &f), takesTurns(ms)
+	o.demands, o.usesSwapping = footprint.OfModelServing(in, &f), usesSwapping(ms)
 	o.needsNewQuota = kueue.QueueOf(ms) != "" && kueue.NeedsNewQuota(plan.Compute(snapshot, p.now).Status.Conditions)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)

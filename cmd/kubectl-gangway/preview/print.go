@@ -157,7 +157,7 @@ func (p *printer) forecast(o *Object) {
 	f := o.Forecast
 	p.download(f.Download)
 	changed := changedPods(f)
-	if o.Result == Unchanged && changed > 0 && !o.wakes {
+	if o.Result == Unchanged && changed > 0 && !o.scalesUpFromZero {
 		fmt.Fprintln(p.out, "  An earlier change is still in progress. The controllers will continue with it:")
 	}
 	if o.Result != Unchanged || changed > 0 {

@@ -18,9 +18,9 @@ import (
 
 // followSchedules simulates the Gateway's reaction when the input activates an autoscaler schedule for a model that is
 // scaled to zero: it marks the model as not idle in the route's status. It also adds a warning to o.
-func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *int32, o *Object) error {
-	asleep := route.Asleep(*in, nil, false)
-	if asleep == nil || asleep.Status != metav1.ConditionTrue || ptr.Deref(replicas, 1) == 0 {
+func (p *planner) followSchedules(ctx context.Context, in *route.Input, replicas *int32, o *Object) error {
+	scaledToZero := route.Asleep(*in, nil, false)
+	if scaledToZero == nil || scaledToZero.Status != metav1.ConditionTrue || ptr.Deref(replicas, 1) == 0 {
 		return nil
 	}
 	all, err := readScalers(ctx, p.after.store, o.Namespace, p.autoscalers)
@@ -29,14 +29,14 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 	}
 	i := slices.IndexFunc(all.inForce, func(a gangwayv1alpha1.ModelAutoscaler) bool {
 		isInInput := slices.ContainsFunc(p.autoscalers, func(b gangwayv1alpha1.ModelAutoscaler) bool { return b.Namespace == a.Namespace && b.Name == a.Name })
-		return isInInput && all.SubjectOf(&a).Model == modelinfo.NewID(o.Kind, o.Namespace, o.Name) && p.openedWindow(&a) != ""
+		return isInInput && all.SubjectOf(&a).Model == modelinfo.NewID(o.Kind, o.Namespace, o.Name) && p.activatedSchedule(&a) != ""
 	})
 	if i < 0 {
 		return nil
 	}
 	a := &all.inForce[i]
-	o.wakes = true
-	warning := fmt.Sprintf("the model is scaled to zero, and the schedule %q of ModelAutoscaler %q scales it up", p.openedWindow(a), a.Name)
+	o.scalesUpFromZero = true
+	warning := fmt.Sprintf("the model is scaled to zero, and the schedule %q of ModelAutoscaler %q scales it up", p.activatedSchedule(a), a.Name)
 	if modelinfo.UsesSwapping(in.ScaleToZero) {
 		warning += " when it can be swapped in; models that are busy or have an active schedule do not yield their GPUs"
 	}
@@ -53,7 +53,7 @@ func (p *planner) followWindows(ctx context.Context, in *route.Input, replicas *
 // activatedSchedule returns the name of the schedule that becomes active when an autoscaler is applied, or "". It also
 // returns "" if a schedule is already active, because the model is then scaled to zero for a reason that a schedule
 // does not change.
-func (p *planner) openedWindow(a *gangwayv1alpha1.ModelAutoscaler) string {
+func (p *planner) activatedSchedule(a *gangwayv1alpha1.ModelAutoscaler) string {
 	if a.Status.Schedule != nil && a.Status.Schedule.Window != "" {
 		return ""
 	}

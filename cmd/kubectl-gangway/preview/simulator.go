@@ -125,29 +125,29 @@ const (
 // until the assignment of served names to models stops changing, for at most maxRounds rounds.
 func (c *simulator) settle(ctx context.Context, models []*unstructured.Unstructured, start time.Time) error {
 	for round := range maxRounds {
-		var rivals []*unstructured.Unstructured
+		var sharingHost []*unstructured.Unstructured
 		isStable := true
 		for _, before := range models {
-			after, hasRivals, err := c.reconcile(ctx, before, start.Add(time.Duration(round)*roundTime))
+			after, sharesHost, err := c.reconcile(ctx, before, start.Add(time.Duration(round)*roundTime))
 			if err != nil {
 				return fmt.Errorf("simulate the controller for %s %q: %w", before.GetKind(), before.GetName(), err)
 			}
-			if hasRivals {
-				rivals = append(rivals, after)
+			if sharesHost {
+				sharingHost = append(sharingHost, after)
 				isStable = isStable && round > 0 && len(changedFields(before, after, "status", "host")) == 0
 			}
 		}
 		if isStable {
 			break
 		}
-		models = rivals
+		models = sharingHost
 	}
 	return nil
 }
 
 // reconcile simulates the controller for one model. It stores the model with its new status and the objects that it
 // controls, and returns the updated model. sharesHost is true if other models use the same hostname.
-func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructured, now time.Time) (_ *unstructured.Unstructured, hasRivals bool, _ error) {
+func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructured, now time.Time) (_ *unstructured.Unstructured, sharesHost bool, _ error) {
 	model, err := decodeModel(obj)
 	if err != nil {
 		return nil, false, err
@@ -214,7 +214,7 @@ func (c *simulator) reconcileVLLMService(ctx context.Context, v *aiinfrav1alpha1
 		}
 		c.assumeController(&s.Route)
 		s, _ = afterDownload(s, now)
-		p := planAfterSurvey(s, now)
+		p := planAfterLoadQuery(s, now)
 		for _, a := range workloadActions(p) {
 			if err := c.write(a); err != nil {
 				return in, err

@@ -109,7 +109,7 @@ func (p *planner) reconsider(ctx context.Context, result *applied, together *mem
 	if err != nil {
 		return err
 	}
-	result.errors, result.warnings = replace(result.errors, errsAlone, errs), replace(result.warnings, warningsAlone, warnings)
+	result.errors, result.warnings = applyDifference(result.errors, errsAlone, errs), applyDifference(result.warnings, warningsAlone, warnings)
 	switch {
 	case len(result.errors) > 0:
 		result.after = nil
@@ -122,7 +122,7 @@ func (p *planner) reconsider(ctx context.Context, result *applied, together *mem
 
 // applyDifference returns a copy of texts without the entries that are only in from, and with the entries that are only
 // in to.
-func replace(texts, from, to []string) []string {
+func applyDifference(texts, from, to []string) []string {
 	texts = slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return slices.Contains(from, text) && !slices.Contains(to, text) })
 	for _, text := range to {
 		if !slices.Contains(from, text) && !slices.Contains(texts, text) {
@@ -142,22 +142,22 @@ func (p *planner) divideHosts(ctx context.Context, results []applied) error {
 		}
 	}
 	routes := routesOf(changed)
-	rivals := slices.DeleteFunc(changed, func(obj *unstructured.Unstructured) bool {
+	sharingHost := slices.DeleteFunc(changed, func(obj *unstructured.Unstructured) bool {
 		i := slices.IndexFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) })
 		return i < 0 || !slices.ContainsFunc(routes, func(other route.Input) bool { return shareAHost(routes[i], other) })
 	})
-	if len(rivals) == 0 {
+	if len(sharingHost) == 0 {
 		return nil
 	}
 	end, err := p.after.fork()
 	if err != nil {
 		return err
 	}
-	if err := end.settle(ctx, rivals, p.now); err != nil {
+	if err := end.settle(ctx, sharingHost, p.now); err != nil {
 		return err
 	}
 	p.finalClaims = map[modelinfo.ID][]route.Claim{}
-	for _, obj := range rivals {
+	for _, obj := range sharingHost {
 		in, err := end.route(ctx, obj)
 		if err != nil {
 			return err

@@ -19,7 +19,7 @@ func write(o *cli.Options, a Answer, output string) error {
 		return cli.Encode(o.Out, output, a)
 	}
 	p := printer{Writer: o.Out, style: o.Style(), now: o.Clock.Now()}
-	p.answer(a.Answer)
+	p.explanation(a.Answer)
 	return nil
 }
 
@@ -34,7 +34,7 @@ type printer struct {
 	now   time.Time
 }
 
-func (p printer) answer(a explain.Answer) {
+func (p printer) explanation(a explain.Answer) {
 	summary := p.style.Warn
 	if a.Healthy {
 		summary = p.style.Good

@@ -47,7 +47,7 @@ This works even if the Pod no longer exists.`,
 		Example: example,
 		Args:    cli.Arguments(1, "ms/NAME", "POD"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			a, err := answer(cmd.Context(), o, args)
+			a, err := explanationFor(cmd.Context(), o, args)
 			if err != nil {
 				return err
 			}
@@ -67,7 +67,7 @@ This works even if the Pod no longer exists.`,
 
 // explanationFor explains the model that the first argument names or, if there is a second argument, one of the model's
 // Pods.
-func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) {
+func explanationFor(ctx context.Context, o *cli.Options, args []string) (Answer, error) {
 	c, err := o.Client()
 	if err != nil {
 		return Answer{}, err

@@ -50,7 +50,7 @@ func describeFailed(m *ir.Match, name string) string {
 }
 
 // describeAction fills in what the chosen route does with the request: reject, redirect, respond directly or forward.
-func (e *explanation) act(route *routing.Route, source *ir.Route) {
+func (e *explanation) describeAction(route *routing.Route, source *ir.Route) {
 	r := e.request
 	switch rules, _ := rulesOf(source); {
 	case rules.Unlisted && source.Closed == "":
@@ -85,9 +85,9 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
 		e.Operation = describeOperation(&operation)
 	}
-	reserve := slices.IndexFunc(e.Backends, func(b adminapi.WeightedBackend) bool {
+	fallback := slices.IndexFunc(e.Backends, func(b adminapi.WeightedBackend) bool {
 		provider := e.gateway.providers[b.Name]
-		return b.Note == noteReserve && provider != nil && provider.Serves(r.Method, &operation)
+		return b.Note == noteFallback && provider != nil && provider.Serves(r.Method, &operation)
 	})
 	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
 	if rules.Alias != "" && !e.gateway.envoy {
@@ -98,8 +98,8 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	}
 	switch {
 	case served == total:
-	case reserve >= 0:
-		e.Result += "; the fallback " + e.Backends[reserve].Name + " replaces the backends without servers"
+	case fallback >= 0:
+		e.Result += "; the fallback " + e.Backends[fallback].Name + " replaces the backends without servers"
 	case served == 0 && slices.ContainsFunc(e.Backends, func(b adminapi.WeightedBackend) bool { return len(b.Avoided) > 0 }):
 		e.respond(http.StatusServiceUnavailable, "no backend has a server for the model %q", e.name.Model)
 	case served == 0:
@@ -128,41 +128,41 @@ func describeOperation(o *inference.Operation) string {
 	return text
 }
 
-const noteReserve = "fallback"
+const noteFallback = "fallback"
 
 // addBackends adds a rule's backends to the explanation. It returns the summed weight of the backends that can serve
 // the request, and the total weight.
 func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *inference.Operation) (served, total uint32) {
 	for _, b := range backends {
-		share := adminapi.WeightedBackend{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
-		e.gateway.chooseByName(&share, e.name)
+		backend := adminapi.WeightedBackend{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
+		e.gateway.chooseByName(&backend, e.name)
 		if b.Backend == "" {
-			share.Problems = []string{"the backendRef is not valid; see the route's ResolvedRefs condition"}
+			backend.Problems = []string{"the backendRef is not valid; see the route's ResolvedRefs condition"}
 		}
 		if b.Weight == 0 && strings.HasPrefix(b.Backend, "AIService/") {
-			share.Note = noteReserve
+			backend.Note = noteFallback
 		}
-		if share.ScalesToZero && len(share.Servers) == 0 {
-			share.Note = "the request is buffered while the model scales up from zero"
+		if backend.ScalesToZero && len(backend.Servers) == 0 {
+			backend.Note = "the request is buffered while the model scales up from zero"
 		}
 		if b.Picker != nil {
-			share.Note = "the endpoint picker " + b.Picker.Backend + " selects the server"
+			backend.Note = "the endpoint picker " + b.Picker.Backend + " selects the server"
 		}
-		serves := len(share.Problems) == 0 || len(share.Draining) > 0
-		if share.PrefillDecode != nil && len(share.Servers) > 0 {
-			share.Note, serves = describeCalls(share.PrefillDecode, operation)
+		serves := len(backend.Problems) == 0 || len(backend.Draining) > 0
+		if backend.PrefillDecode != nil && len(backend.Servers) > 0 {
+			backend.Note, serves = describeCalls(backend.PrefillDecode, operation)
 		}
-		if share.RequestsPerServer > 0 && operation.Work != inference.NoWork {
-			queue := fmt.Sprintf("the request is queued while every server is running %d requests", share.RequestsPerServer)
-			if share.SlotsFollowEngines {
+		if backend.RequestsPerServer > 0 && operation.Work != inference.NoWork {
+			queue := fmt.Sprintf("the request is queued while every server is running %d requests", backend.RequestsPerServer)
+			if backend.SlotsFollowEngines {
 				queue = "the request is queued while every engine is at capacity"
 			}
-			share.Note = strings.TrimPrefix(share.Note+"; "+queue, "; ")
+			backend.Note = strings.TrimPrefix(backend.Note+"; "+queue, "; ")
 		}
 		if total += b.Weight; serves {
 			served += b.Weight
 		}
-		e.Backends = append(e.Backends, share)
+		e.Backends = append(e.Backends, backend)
 	}
 	return served, total
 }

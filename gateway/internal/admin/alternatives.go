@@ -34,7 +34,7 @@ func (c comparison) namespace() string { return path.Dir(c.Object()) }
 
 // candidatesFor returns the rules that can serve a model name in the namespace of the rule from, with the most likely
 // rule first.
-func (e *explanation) behind(routes *routing.Routes, from comparison, name string) (found []candidate) {
+func (e *explanation) candidatesFor(routes *routing.Routes, from comparison, name string) (found []candidate) {
 	r := e.request.Clone(e.request.Context())
 	modelrouting.Select(r, name)
 	isName := func(h ir.NamedValue) bool {
@@ -61,9 +61,9 @@ func (g *gateway) readiness(source *ir.Route, rules routerules.Rules) modelrouti
 		readiness = modelrouting.FallsBack
 	}
 	for _, weighted := range source.Backends {
-		holdsRequests := func(b ir.Backend) bool { return b.Name == weighted.Backend && b.ScaleToZero.HoldsRequests }
+		buffersRequests := func(b ir.Backend) bool { return b.Name == weighted.Backend && b.ScaleToZero.HoldsRequests }
 		switch b := g.backends[weighted.Backend]; {
-		case len(b.Servers) > 0 && !slices.ContainsFunc(g.snapshot.Backends, holdsRequests):
+		case len(b.Servers) > 0 && !slices.ContainsFunc(g.snapshot.Backends, buffersRequests):
 			return modelrouting.Serving
 		case b.ScalesToZero:
 			readiness = modelrouting.ScaledToZero
@@ -74,7 +74,7 @@ func (g *gateway) readiness(source *ir.Route, rules routerules.Rules) modelrouti
 
 // aliasMembers returns the rules among which a proxy Pod chooses if the first matching rule shares its alias with other
 // models. Otherwise it returns nil.
-func (e *explanation) sharers(routes *routing.Routes, compared []comparison) []candidate {
+func (e *explanation) aliasMembers(routes *routing.Routes, compared []comparison) []candidate {
 	first := slices.IndexFunc(compared, func(c comparison) bool { return c.failed == "" })
 	if first < 0 || e.gateway.envoy {
 		return nil
@@ -83,7 +83,7 @@ func (e *explanation) sharers(routes *routing.Routes, compared []comparison) []c
 	if !rules.SharesAlias {
 		return nil
 	}
-	return e.behind(routes, compared[first], rules.Alias)
+	return e.candidatesFor(routes, compared[first], rules.Alias)
 }
 
 // addFallback adds the chosen rule's fallback model to the explanation, and corrects the result if the fallback would
@@ -95,7 +95,7 @@ func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	if rules.Fallback == "" || !runsModel || e.gateway.envoy || chosen.compiled.Forward == nil {
 		return
 	}
-	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.Object() == chosen.Object() })
+	all := slices.DeleteFunc(e.candidatesFor(routes, chosen, rules.Fallback), func(c candidate) bool { return c.Object() == chosen.Object() })
 	e.Fallback = &adminapi.Fallback{Name: rules.Fallback, Routes: describeCandidates(all)}
 	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= modelrouting.ScaledToZero {
 		e.respond(0, "%s, so the request goes to the fallback %q", e.Result, rules.Fallback)

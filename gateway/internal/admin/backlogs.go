@@ -61,8 +61,8 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 // readEjections returns the backend's servers that proxy Pods have ejected, with the reason and the Pods. It skips
 // proxy Pods that do not respond.
 func (s *Server) readEjections(ctx context.Context, backend string, nodes []adminapi.Node) (ejections []adminapi.Ejection) {
-	answers, _ := s.readLoads(ctx, backend, nodes)
-	for i, servers := range answers {
+	responses, _ := s.readLoads(ctx, backend, nodes)
+	for i, servers := range responses {
 		for _, l := range slices.DeleteFunc(servers, func(l adminapi.ServerLoad) bool { return l.EjectedFor == "" }) {
 			at := slices.IndexFunc(ejections, func(e adminapi.Ejection) bool { return e.Server == l.Server && e.Reason == l.EjectedFor })
 			if at < 0 {

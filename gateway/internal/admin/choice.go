@@ -17,24 +17,24 @@ const leastBusy = "the server with the fewest open requests"
 func (e *explanation) addChoices(source *ir.Route, operation *inference.Operation) {
 	backends := e.gateway.snapshot.Backends
 	for i, weighted := range source.Backends {
-		share := &e.Backends[i]
+		backend := &e.Backends[i]
 		at := slices.IndexFunc(backends, func(b ir.Backend) bool { return b.Name == weighted.Backend })
-		if at < 0 || weighted.Picker != nil || !hasSeveralServers(&share.Backend) {
+		if at < 0 || weighted.Picker != nil || !hasSeveralServers(&backend.Backend) {
 			continue
 		}
 		isEngine := backends[at].Model && !e.gateway.envoy
 		if isEngine && operation.ResponseID != "" {
-			share.Choice = "the server that stored the response"
+			backend.Choice = "the server that stored the response"
 			continue
 		}
 		settings := cmp.Or(backends[at].Balancing, &balancing.Settings{})
-		share.Balancer = cmp.Or(settings.Type, balancing.LeastRequest)
+		backend.Balancer = cmp.Or(settings.Type, balancing.LeastRequest)
 		if isEngine && settings.Type == "" {
-			share.Balancer = balancing.PrefixAware
+			backend.Balancer = balancing.PrefixAware
 		}
-		share.Choice = e.describeBalancer(share.Balancer, settings, operation)
+		backend.Choice = e.describeBalancer(backend.Balancer, settings, operation)
 		if session := cmp.Or(source.Session, &settings.Session); session.Name != "" {
-			share.Choice = fmt.Sprintf("the server of the session in %s, otherwise %s", session.Name, share.Choice)
+			backend.Choice = fmt.Sprintf("the server of the session in %s, otherwise %s", session.Name, backend.Choice)
 		}
 	}
 }

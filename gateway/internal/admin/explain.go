@@ -180,30 +180,30 @@ func (e *explanation) forwardConnection(chains []ir.Chain) {
 func (e *explanation) match(routes *routing.Routes) {
 	r := e.request
 	e.respond(http.StatusNotFound, "no route matches the request")
-	if e.answerOwnUsage(routes) || e.answerPreflight(routes) || e.readModel(routes) {
+	if e.explainOwnUsage(routes) || e.explainPreflight(routes) || e.readModel(routes) {
 		return
 	}
-	if e.answerOwnUsage(routes) {
+	if e.explainOwnUsage(routes) {
 		return // Check again, because the model in the query may have selected another route.
 	}
 	chosen, compared := routes.Match(r.Request, r.path), e.compare(routes, r.Request)
-	sharers := e.sharers(routes, compared)
-	if len(sharers) > 0 {
-		chosen, e.AliasMembers = sharers[0].compiled, describeCandidates(sharers)
+	members := e.aliasMembers(routes, compared)
+	if len(members) > 0 {
+		chosen, e.AliasMembers = members[0].compiled, describeCandidates(members)
 	}
 	for _, c := range compared {
 		object, m := e.gateway.origin(c.source, r.host)
 		e.compared[object] = true
 		if c.compiled == chosen {
 			e.Route = m
-			e.act(c.compiled, c.source)
+			e.describeAction(c.compiled, c.source)
 			e.addFallback(routes, c)
 			e.addAllowedClients(c.source)
 			e.addPolicies(object, c.source)
 		}
 		rules, _ := rulesOf(c.source)
-		isSharer := slices.ContainsFunc(sharers, func(s candidate) bool { return s.compiled == c.compiled })
-		if c.compiled == chosen || isSharer || m == nil || rules.Unlisted {
+		isMember := slices.ContainsFunc(members, func(s candidate) bool { return s.compiled == c.compiled })
+		if c.compiled == chosen || isMember || m == nil || rules.Unlisted {
 			continue
 		}
 		name := fmt.Sprintf("%s %s rules[%d].matches[%d]", m.Kind, m.Name, m.Rule, m.Match)
@@ -213,7 +213,7 @@ func (e *explanation) match(routes *routing.Routes) {
 			addOther(&e.unlikely, name, "it requires "+describeFailed(&c.source.Match, c.failed))
 		case c.failed != "":
 			addOther(&e.Others, name, "it requires "+describeFailed(&c.source.Match, c.failed))
-		case rules.SharesAlias && len(sharers) > 0 && refusal != "":
+		case rules.SharesAlias && len(members) > 0 && refusal != "":
 			addOther(&e.Others, name, "it shares the alias, but "+refusal)
 		default:
 			addOther(&e.Others, name, "it also matches, but has lower precedence")

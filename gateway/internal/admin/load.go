@@ -39,17 +39,17 @@ func (s *Server) backendsWithLoad(q *query, model string) (rows []row, _ error) 
 // readLoads asks all given proxy Pods concurrently for a backend's per-server load. It returns a response or an error
 // for each Pod, in the order of nodes.
 func (s *Server) readLoads(ctx context.Context, backend string, nodes []adminapi.Node) ([][]adminapi.ServerLoad, []error) {
-	answers, errs := make([][]adminapi.ServerLoad, len(nodes)), make([]error, len(nodes))
+	responses, errs := make([][]adminapi.ServerLoad, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
-		all.Go(func() { answers[i], errs[i] = trafficstats.ReadLoad(ctx, s.adminAddress(n), backend) })
+		all.Go(func() { responses[i], errs[i] = trafficstats.ReadLoad(ctx, s.adminAddress(n), backend) })
 	}
 	all.Wait()
-	return answers, errs
+	return responses, errs
 }
 
 func (s *Server) addLoad(ctx context.Context, b *adminapi.Backend, nodes []adminapi.Node) {
-	answers, errs := s.readLoads(ctx, b.Name, nodes)
+	responses, errs := s.readLoads(ctx, b.Name, nodes)
 	for i, err := range errs {
 		if err != nil {
 			// Clip the slice before appending, because other API requests share the backend's Problems.
@@ -57,7 +57,7 @@ func (s *Server) addLoad(ctx context.Context, b *adminapi.Backend, nodes []admin
 		}
 	}
 	sums := map[string]adminapi.ServerLoad{}
-	for _, l := range slices.Concat(answers...) {
+	for _, l := range slices.Concat(responses...) {
 		sum := sums[l.Server]
 		sums[l.Server] = adminapi.ServerLoad{Server: l.Server, Sequences: sum.Sequences + l.Sequences, Avoided: sum.Avoided || l.Avoided}
 	}

@@ -27,37 +27,37 @@ func (r *request) name(rules routerules.Rules) modelrenames.Name {
 
 // chooseByName narrows a backend down to the servers that can receive a request for the model name. It records the
 // other servers as Avoided, and the servers that get a substitute name in Substitutes.
-func (g *gateway) chooseByName(share *adminapi.WeightedBackend, name modelrenames.Name) {
-	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == share.Name })
+func (g *gateway) chooseByName(backend *adminapi.WeightedBackend, name modelrenames.Name) {
+	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == backend.Name })
 	if at < 0 || g.snapshot.Backends[at].Balancing == nil {
 		return
 	}
 	settings := g.snapshot.Backends[at].Balancing
-	directory := modelrenames.OfBackend(settings, share.Servers)
+	directory := modelrenames.OfBackend(settings, backend.Servers)
 	subset := directory.Servers(name)
-	for _, address := range addressesOf(&share.Backend) {
+	for _, address := range addressesOf(&backend.Backend) {
 		if !subset.Has(address) {
-			share.Avoided = append(share.Avoided, address)
+			backend.Avoided = append(backend.Avoided, address)
 		} else if own, _ := directory.Substitute(address, name); own != "" {
-			if share.Substitutes == nil {
-				share.Substitutes = map[string][]string{}
+			if backend.Substitutes == nil {
+				backend.Substitutes = map[string][]string{}
 			}
-			share.Substitutes[own] = append(share.Substitutes[own], address)
+			backend.Substitutes[own] = append(backend.Substitutes[own], address)
 		}
 	}
-	if len(share.Avoided) == 0 {
+	if len(backend.Avoided) == 0 {
 		return
 	}
 	if settings.PrefillDecode != nil {
-		setRoles(&share.Backend, subset.OfRoles(settings.PrefillDecode))
+		setRoles(&backend.Backend, subset.OfRoles(settings.PrefillDecode))
 	} else {
 		// Clone the lists, because all explanations share them.
 		isAvoided := func(address string) bool { return !subset.Has(address) }
-		share.Servers = slices.DeleteFunc(slices.Clone(share.Servers), isAvoided)
-		share.Draining = slices.DeleteFunc(slices.Clone(share.Draining), isAvoided)
+		backend.Servers = slices.DeleteFunc(slices.Clone(backend.Servers), isAvoided)
+		backend.Draining = slices.DeleteFunc(slices.Clone(backend.Draining), isAvoided)
 	}
-	share.Problems = missingServers(&share.Backend)
-	for i := range share.Problems {
-		share.Problems[i] += " for this name"
+	backend.Problems = missingServers(&backend.Backend)
+	for i := range backend.Problems {
+		backend.Problems[i] += " for this name"
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 // explainOwnUsage sets the result and returns true if the proxy itself responds to the request, because it is for the
 // client's own usage endpoint.
-func (e *explanation) answerOwnUsage(routes *routing.Routes) bool {
+func (e *explanation) explainOwnUsage(routes *routing.Routes) bool {
 	r := e.request
 	matched, backendPath := routes.Match(r.Request, r.path), r.path
 	if matched != nil && matched.Forward != nil {

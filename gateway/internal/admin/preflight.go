@@ -12,7 +12,7 @@ const asksEngines = "the proxy queries the engines of all models that have neith
 
 // explainPreflight sets the result and returns true if the request is a CORS preflight that a CORS filter handles, or
 // that has no route of its own because several models share the host.
-func (e *explanation) answerPreflight(routes *routing.Routes) bool {
+func (e *explanation) explainPreflight(routes *routing.Routes) bool {
 	r := e.request
 	if !routing.IsPreflight(r.Request) {
 		return false
@@ -47,11 +47,11 @@ func mostPermissive(r *http.Request, routes []*routing.Route) (allowing *routing
 		if route == nil || route.CORS == nil {
 			continue
 		}
-		answer := http.Header{}
-		route.CORS.Apply(r, answer)
+		header := http.Header{}
+		route.CORS.Apply(r, header)
 		switch {
-		case !modelrouting.PreflightPasses(r, answer):
-		case answer.Get("Access-Control-Allow-Credentials") == "true":
+		case !modelrouting.PreflightPasses(r, header):
+		case header.Get("Access-Control-Allow-Credentials") == "true":
 			return route, true
 		case allowing == nil:
 			allowing = route

@@ -33,10 +33,10 @@ func (s *Server) addRanks(ctx context.Context, t *adminapi.Traffic, g *gateway, 
 	}
 	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
 	defer cancel()
-	answers, errs := make([][]adminapi.Rank, len(nodes)), make([]error, len(nodes))
+	responses, errs := make([][]adminapi.Rank, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
-		all.Go(func() { answers[i], errs[i] = trafficstats.ReadRanks(ctx, s.adminAddress(n)) })
+		all.Go(func() { responses[i], errs[i] = trafficstats.ReadRanks(ctx, s.adminAddress(n)) })
 	}
 	all.Wait()
 	for i, err := range errs {
@@ -44,7 +44,7 @@ func (s *Server) addRanks(ctx context.Context, t *adminapi.Traffic, g *gateway, 
 			t.Problems = append(t.Problems, fmt.Sprintf("the ranks from proxy Pod %s are unavailable: %s", nodes[i].Pod, err))
 		}
 	}
-	t.Ranks = sumRanks(slices.DeleteFunc(slices.Concat(answers...), func(r adminapi.Rank) bool {
+	t.Ranks = sumRanks(slices.DeleteFunc(slices.Concat(responses...), func(r adminapi.Rank) bool {
 		return namespace != "" && !strings.HasPrefix(r.Model, namespace+"/")
 	}))
 }

@@ -142,7 +142,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
 	h.Set("Content-Type", "application/json")
 	h.Set("Cache-Control", "no-store")
-	body, err := s.answer(r.WithContext(ctx))
+	body, err := s.handle(r.WithContext(ctx))
 	if err != nil {
 		f := &failure{status: http.StatusServiceUnavailable}
 		errors.As(err, &f)
@@ -167,7 +167,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(body) // Encoding fails only if the client has disconnected.
 }
 
-func (s *Server) answer(r *http.Request) (any, error) {
+func (s *Server) handle(r *http.Request) (any, error) {
 	if !s.allow(r.RemoteAddr) {
 		return nil, fail(http.StatusTooManyRequests, "the limit is %d requests per second; wait, or raise admin.requestsPerSecond", s.options.RequestsPerSecond)
 	}

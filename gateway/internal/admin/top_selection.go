@@ -40,7 +40,7 @@ func (q *query) selectModels() (map[*gateway]sets.Set[string], error) {
 			}
 		}
 		if len(named) > 0 {
-			selected[g] = withPartners(named, g.sharedAliasesIn(q.namespaceOn(g)))
+			selected[g] = withAliasMembers(named, g.sharedAliasesIn(q.namespaceOn(g)))
 		}
 	}
 	if len(selected) == 0 {
@@ -91,7 +91,7 @@ func (g *gateway) namesOfModels(namespace string) map[string]sets.Set[string] {
 
 // withAliasMembers returns the named models plus the models that share an alias with any of them, because a canary is
 // compared with those models.
-func withPartners(named sets.Set[string], aliases []adminapi.SharedAlias) sets.Set[string] {
+func withAliasMembers(named sets.Set[string], aliases []adminapi.SharedAlias) sets.Set[string] {
 	all := named.Clone()
 	for _, a := range aliases {
 		if models := a.ModelNames(); named.HasAny(models...) {

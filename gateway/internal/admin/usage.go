@@ -81,14 +81,14 @@ func (s *Server) usage(q *query) (any, error) {
 // Pod has only its own counts, and they are added up.
 func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked spending.Query, usage adminapi.Usage) (any, error) {
 	var reports []spending.Report
-	room := &io.LimitedReader{N: maxOwnCounts}
+	budget := &io.LimitedReader{N: maxOwnCounts}
 	for _, n := range nodes {
 		response, err := s.askUsage(ctx, n, asked)
 		lacksUsers := errors.Is(err, errNoUsers)
 		if lacksUsers {
 			response, err = s.askWithoutUsers(ctx, n, asked)
 		}
-		if _, holdsForAll := errors.AsType[*failure](err); holdsForAll {
+		if _, appliesToAll := errors.AsType[*failure](err); appliesToAll {
 			return nil, err
 		}
 		if err != nil {
@@ -98,7 +98,7 @@ func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked 
 		if response.Header.Get(adminapi.StoredHeader) != "" {
 			return withUnpriced(response.Body, usage.Unpriced)
 		}
-		report, err := readOwnCounts(response.Body, room)
+		report, err := readOwnCounts(response.Body, budget)
 		if err != nil {
 			return nil, fmt.Errorf("read the usage from proxy Pod %s: %w", n.Pod, err)
 		}
@@ -183,11 +183,11 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 
 // readOwnCounts decodes and closes a proxy Pod's usage response. It reads through budget, whose byte limit is shared
 // with the earlier responses.
-func readOwnCounts(body io.ReadCloser, room *io.LimitedReader) (report spending.Report, _ error) {
+func readOwnCounts(body io.ReadCloser, budget *io.LimitedReader) (report spending.Report, _ error) {
 	defer body.Close()
-	room.R = body
-	err := json.NewDecoder(room).Decode(&report)
-	if err != nil && room.N == 0 {
+	budget.R = body
+	err := json.NewDecoder(budget).Decode(&report)
+	if err != nil && budget.N == 0 {
 		return report, fail(http.StatusUnprocessableEntity, "the usage data is larger than %d MiB; request fewer days or columns, or use Valkey", maxOwnCounts>>20)
 	}
 	return report, err

@@ -146,8 +146,8 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			}
 			a.SetMeasured(planes, key)
 		}
-		a.Draining, a.ForeignPorts, a.LoadQueryTime = m.draining, m.foreignPorts, m.surveyAsked
-		asksAboutPods := len(m.draining) > 0 || !m.surveyAsked.IsZero()
+		a.Draining, a.ForeignPorts, a.LoadQueryTime = m.draining, m.foreignPorts, m.loadQueryTime
+		asksAboutPods := len(m.draining) > 0 || !m.loadQueryTime.IsZero()
 		if routed.hasQueue || asksAboutPods || a.Measured != [demand.Roles]int{} {
 			for _, backend := range routed.backends {
 				advice[backend] = a

@@ -71,7 +71,7 @@ type model struct {
 	draining     map[string][]string
 	foreignPorts map[string][]int32
 	// loadQueryTime is when the manager asked for the model's per-server load. It is zero if no load query is pending.
-	surveyAsked time.Time
+	loadQueryTime time.Time
 	// comparison identifies the running comparison of a new revision's errors with the old revision's. It is empty
 	// unless a new revision is being analyzed.
 	comparison string
@@ -81,7 +81,7 @@ type model struct {
 // the same drains, load query and revision comparison.
 func (m *model) hasSameQuestions(other *model) bool {
 	return slices.Equal(m.gateways, other.gateways) && maps.EqualFunc(m.draining, other.draining, slices.Equal) &&
-		m.surveyAsked.Equal(other.surveyAsked) && m.comparison == other.comparison
+		m.loadQueryTime.Equal(other.loadQueryTime) && m.comparison == other.comparison
 }
 
 // routedModel describes how one Gateway routes to a model.
@@ -116,7 +116,7 @@ func newIndex(r *translate.Resources, result *translate.Result) *index {
 		}
 	}
 	x.addPods(r.Pods)
-	x.addQuestions(r)
+	x.addLoadQueries(r)
 	return x
 }
 
@@ -184,10 +184,10 @@ func (x *index) addPods(pods []*corev1.Pod) {
 	}
 	// Sort the Pods, so that all control plane replicas select the same Pods within the limits.
 	slices.SortFunc(draining, func(a, b *corev1.Pod) int { return cmp.Compare(a.UID, b.UID) })
-	room := maxDrains
+	remaining := maxDrains
 	for _, pod := range draining {
-		if m := x.models[servedBy(pod)]; room > 0 && len(m.draining) < maxDrainsOfModel {
-			if room--; m.draining == nil {
+		if m := x.models[servedBy(pod)]; remaining > 0 && len(m.draining) < maxDrainsOfModel {
+			if remaining--; m.draining == nil {
 				m.draining = map[string][]string{}
 			}
 			m.addDrain(pod)
@@ -239,7 +239,7 @@ func (m *model) accept(report demand.Report, backends []string) demand.Load {
 	}
 	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
 	keepBusiestNames(l.ByName)
-	l.Survey, l.Evidence = m.acceptSurvey(loads), m.evidenceIn(loads)
+	l.Survey, l.Evidence = m.acceptLoadQuery(loads), m.evidenceIn(loads)
 	var hung []string
 	for _, address := range l.Hung {
 		if pod := m.podAt(address); pod != "" {

@@ -12,14 +12,14 @@ import (
 // then writes the sum to the model's HTTPRoute.
 
 // addLoadQueries records the models for which the manager has requested a load query.
-func (x *index) addQuestions(r *translate.Resources) {
+func (x *index) addLoadQueries(r *translate.Resources) {
 	add := func(view modelinfo.View) {
 		asked := podreport.LoadQueryTime(view.Conditions)
 		if asked.IsZero() {
 			return
 		}
 		if m := x.models[view.ID.Key()]; m != nil {
-			m.surveyAsked = asked
+			m.loadQueryTime = asked
 		}
 	}
 	for _, ms := range r.ModelServings {
@@ -32,15 +32,15 @@ func (x *index) addQuestions(r *translate.Resources) {
 
 // acceptLoadQuery returns one proxy Pod's load query result, keyed by model Pod. It returns nil until there is a result
 // for each of the model's backends.
-func (m *model) acceptSurvey(backends []demand.Load) *demand.Survey {
-	return m.sumSurveys(backends, m.podAt)
+func (m *model) acceptLoadQuery(backends []demand.Load) *demand.Survey {
+	return m.sumLoadQueries(backends, m.podAt)
 }
 
 // totalLoadQuery returns the load query result for the manager, summed over the proxy Pods. It returns nil until all
 // proxy Pods have responded, except for Pods whose reports are missing: a partial result is better than none. Once a
 // query has a result, that result does not change.
-func (m *model) totalSurvey(last *demand.Survey, planes []demand.Plane, key string) *demand.Survey {
-	if last.Answers(m.surveyAsked) {
+func (m *model) totalLoadQuery(last *demand.Survey, planes []demand.Plane, key string) *demand.Survey {
+	if last.Answers(m.loadQueryTime) {
 		return last
 	}
 	var loads []demand.Load
@@ -49,18 +49,18 @@ func (m *model) totalSurvey(last *demand.Survey, planes []demand.Plane, key stri
 			loads = append(loads, p.Report[key])
 		}
 	}
-	return m.sumSurveys(loads, func(pod string) string { return pod })
+	return m.sumLoadQueries(loads, func(pod string) string { return pod })
 }
 
 // sumLoadQueries sums load query results by Pod. It returns nil unless every load contains a result for the current
 // query. podOf maps a server to its Pod, or to "" if the server does not belong to a Pod of the model.
-func (m *model) sumSurveys(loads []demand.Load, podOf func(server string) string) *demand.Survey {
-	if m.surveyAsked.IsZero() {
+func (m *model) sumLoadQueries(loads []demand.Load, podOf func(server string) string) *demand.Survey {
+	if m.loadQueryTime.IsZero() {
 		return nil
 	}
-	sum := &demand.Survey{Asked: m.surveyAsked}
+	sum := &demand.Survey{Asked: m.loadQueryTime}
 	for _, l := range loads {
-		if !l.Survey.Answers(m.surveyAsked) {
+		if !l.Survey.Answers(m.loadQueryTime) {
 			return nil
 		}
 		for server, state := range l.Survey.Servers {

@@ -25,7 +25,7 @@ const (
 	// because all replicas may have been down.
 	ReconnectTime = 15 * time.Second
 	// replicaHealthTTL is how long the result of checking a control plane replica's health is cached.
-	replicaTime = 5 * time.Second
+	replicaHealthTTL = 5 * time.Second
 )
 
 // Planes reads the proxy Pods of Gateways, and the reports in their Leases.
@@ -105,7 +105,7 @@ func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all 
 			}
 			plane := Plane{Name: name.String(), Report: &discovery.Report{}, pod: pod}
 			if report := p.Read(lease); report != nil {
-				plane.Report, plane.Replica, plane.MayBeStale = report, ptr.Deref(lease.Spec.HolderIdentity, ""), p.doubts(lease)
+				plane.Report, plane.Replica, plane.MayBeStale = report, ptr.Deref(lease.Spec.HolderIdentity, ""), p.mayBeStale(lease)
 			}
 			all = append(all, plane)
 		}
@@ -125,7 +125,7 @@ func (p *Planes) Read(lease *coordinationv1.Lease) *discovery.Report {
 	return report
 }
 
-func (p *Planes) doubts(lease *coordinationv1.Lease) bool {
+func (p *Planes) mayBeStale(lease *coordinationv1.Lease) bool {
 	since, written := p.leadsSince.Load(), lease.Spec.RenewTime
 	isNew := since != nil && written != nil && written.After(*since)
 	return p.ReconnectTimeLeft() > 0 && !isNew
@@ -147,7 +147,7 @@ func (p *Planes) CheckReplicas(ctx context.Context, planes []Plane) error {
 				return err
 			}
 			works = err == nil && !hasReadiness(pod, corev1.ConditionFalse)
-			p.replicas.Set(replica, works, replicaTime)
+			p.replicas.Set(replica, works, replicaHealthTTL)
 		}
 		if !works.(bool) {
 			planes[i].Replica = ""

@@ -34,7 +34,7 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 	all, now := reports(planes), time.Now().UTC().Truncate(time.Second)
 	next := nextReport(last, all, key, drains, now)
 	next.Failure = x.models[key].failure(last.Failure, all, key, now)
-	next.LoadQueryResult = x.models[key].totalSurvey(last.LoadQueryResult, all, key)
+	next.LoadQueryResult = x.models[key].totalLoadQuery(last.LoadQueryResult, all, key)
 	return next, isWatched, err
 }
 
@@ -67,11 +67,11 @@ func nextReport(last *podreport.Report, planes []demand.Plane, model string, dra
 	}
 	// A proxy Pod that has just reconnected may not have been asked about a drain yet. The report must not look
 	// outdated because of that.
-	awaitsAnswer := isOpen && next.Missing == ""
+	awaitsResponse := isOpen && next.Missing == ""
 	switch isRenewed := hasRequests || len(next.Hung) > 0; {
-	case isRenewed && now.Sub(last.Time) >= podreport.Renewal, awaitsAnswer && !last.MissingSince.IsZero():
+	case isRenewed && now.Sub(last.Time) >= podreport.Renewal, awaitsResponse && !last.MissingSince.IsZero():
 		next.Time = now
-	case isRenewed, awaitsAnswer:
+	case isRenewed, awaitsResponse:
 		next.Time = last.Time
 	}
 	return next

@@ -80,7 +80,7 @@ func (m *model) statedSize(role string) demand.Size {
 
 // replicaSize returns how many sequences a role replica runs at once, given the size of one of its ports. During a
 // rollout that changes the number of ports per replica, it returns the mean.
-func (m *model) ofReplica(role string, port demand.Size) demand.Size {
+func (m *model) replicaSize(role string, port demand.Size) demand.Size {
 	if ports, replicas := m.statedPorts(role); replicas > 0 {
 		port.Slots = port.Slots * len(ports) / replicas
 	} else if m.serving != nil {
@@ -96,19 +96,19 @@ func (m *model) ofReplica(role string, port demand.Size) demand.Size {
 func (m *model) replicaSizes(reported [demand.Roles]demand.Size) map[string]demand.Size {
 	server := m.serverSize(reported)
 	if m.serving == nil {
-		return map[string]demand.Size{"": m.ofReplica("", server)}
+		return map[string]demand.Size{"": m.replicaSize("", server)}
 	}
 	sizes, routed := map[string]demand.Size{}, m.routedRole()
 	for i := range m.serving.Spec.Template.Roles {
 		role := &m.serving.Spec.Template.Roles[i]
 		switch role.Name {
 		case routed:
-			sizes[role.Name] = m.ofReplica(role.Name, server)
+			sizes[role.Name] = m.replicaSize(role.Name, server)
 			sizes[""] = groupSize(sizes[role.Name], role)
 		case prefilldecode.Of(m.serving).PrefillRole:
-			sizes[role.Name] = m.ofReplica(role.Name, demand.BetterSize(m.statedSize(role.Name), reported[demand.Prefill]))
+			sizes[role.Name] = m.replicaSize(role.Name, demand.BetterSize(m.statedSize(role.Name), reported[demand.Prefill]))
 		default: // No proxy Pod connects to this role's servers, so there is no reported size.
-			sizes[role.Name] = m.ofReplica(role.Name, demand.BetterSize(m.statedSize(role.Name), demand.Guess))
+			sizes[role.Name] = m.replicaSize(role.Name, demand.BetterSize(m.statedSize(role.Name), demand.Guess))
 		}
 	}
 	return sizes

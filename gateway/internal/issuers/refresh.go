@@ -28,13 +28,13 @@ type refreshResult struct {
 // Refresh fetches an issuer's keys on behalf of one of a Gateway's proxy Pods. All proxy Pods and control plane
 // replicas share a single fetch, and the pause after it. The leader's regular fetches do not start a pause, so they
 // never delay a new key.
-func (k *Syncer) Refresh(ctx context.Context, gateway types.NamespacedName, id string) (jwks.Answer, error) {
-	w := k.current(id)
+func (s *Syncer) Refresh(ctx context.Context, gateway types.NamespacedName, id string) (jwks.Answer, error) {
+	w := s.current(id)
 	if w == nil || !w.Gateways.Has(gateway) {
 		return jwks.Answer{}, fmt.Errorf("the keys %q are not fetched for Gateway %s; see the status of its TokenPolicies", id, gateway)
 	}
 	// The shared fetch continues even if the proxy Pod that asked first cancels its request.
-	shared := k.refreshes.DoChan(id, func() (any, error) { return k.refresh(context.WithoutCancel(ctx), w) })
+	shared := s.refreshes.DoChan(id, func() (any, error) { return s.refresh(context.WithoutCancel(ctx), w) })
 	select {
 	case <-ctx.Done():
 		return jwks.Answer{}, ctx.Err()
@@ -44,32 +44,32 @@ func (k *Syncer) Refresh(ctx context.Context, gateway types.NamespacedName, id s
 	}
 }
 
-func (k *Syncer) refresh(ctx context.Context, w *DesiredIssuer) (refreshResult, error) {
-	k.mu.Lock()
-	latest := k.latest[w.KeySetID]
-	k.mu.Unlock()
+func (s *Syncer) refresh(ctx context.Context, w *DesiredIssuer) (refreshResult, error) {
+	s.mu.Lock()
+	latest := s.latest[w.KeySetID]
+	s.mu.Unlock()
 	if time.Now().Before(latest.until) {
 		return latest, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout+refreshPause)
 	defer cancel()
-	r, err := k.fetchOrAwait(ctx, w)
+	r, err := s.fetchOrAwait(ctx, w)
 	if err != nil {
 		return refreshResult{}, fmt.Errorf("store the keys of %s: %w", w.URL, err)
 	}
 	latest = refreshResult{r.keyIDs(), r.askedAt().Add(refreshPause)}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.latest[w.KeySetID] = latest
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.latest[w.KeySetID] = latest
 	return latest, nil
 }
 
 // fetchOrAwait fetches an issuer's keys, or waits for another replica's fetch, and returns the record after a fetch
 // that began within the last refreshPause. The replica that succeeds in writing its request time to the record does the
 // fetch.
-func (k *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, error) {
+func (s *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, error) {
 	for {
-		r, err := k.get(ctx, w.Issuer)
+		r, err := s.get(ctx, w.Issuer)
 		if err != nil {
 			return r, err
 		}
@@ -80,9 +80,9 @@ func (k *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, er
 		}
 		if !isRecent {
 			r.beginFetch(time.Now())
-			switch err := k.save(ctx, r); {
+			switch err := s.save(ctx, r); {
 			case err == nil:
-				return k.fetchForToken(ctx, w)
+				return s.fetchForToken(ctx, w)
 			case !isLostRace(err):
 				return r, err
 			}
@@ -95,16 +95,16 @@ func (k *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, er
 	}
 }
 
-func (k *Syncer) fetchForToken(ctx context.Context, w *DesiredIssuer) (r record, err error) {
-	keys, failure := k.fetcher.fetch(ctx, w)
+func (s *Syncer) fetchForToken(ctx context.Context, w *DesiredIssuer) (r record, err error) {
+	keys, failure := s.fetcher.fetch(ctx, w)
 	err = retry.OnError(retry.DefaultRetry, isLostRace, func() error {
-		r, err = k.get(ctx, w.Issuer)
+		r, err = s.get(ctx, w.Issuer)
 		if err != nil {
 			return err
 		}
 		r.setResult(keys, failure)
 		r.endFetch()
-		return k.save(ctx, r)
+		return s.save(ctx, r)
 	})
 	return r, err
 }

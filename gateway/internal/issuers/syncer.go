@@ -72,25 +72,25 @@ func SetupWithManager(mgr ctrl.Manager, namespace string) (*Syncer, error) {
 // SetDesired sets the issuers whose keys are fetched, keyed by key set ID. named contains the IDs of all issuers that
 // policies name. Their stored keys are kept even if no Gateway serves those policies, so that a Gateway can be
 // recreated while an issuer is down.
-func (k *Syncer) SetDesired(wanted map[string]*DesiredIssuer, named sets.Set[string]) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.wanted, k.named = wanted, named
-	for id := range k.latest {
+func (s *Syncer) SetDesired(wanted map[string]*DesiredIssuer, named sets.Set[string]) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.wanted, s.named = wanted, named
+	for id := range s.latest {
 		if wanted[id] == nil {
-			delete(k.latest, id)
+			delete(s.latest, id)
 		}
 	}
 	select {
-	case k.changed <- struct{}{}:
+	case s.changed <- struct{}{}:
 	default:
 	}
 }
 
-func (k *Syncer) current(id string) *DesiredIssuer {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.wanted[id]
+func (s *Syncer) current(id string) *DesiredIssuer {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.wanted[id]
 }
 
 // issuerPoller is the handle of the goroutine that regularly fetches one issuer's keys. Each issuer has its own
@@ -102,12 +102,12 @@ type issuerPoller struct {
 
 // isOutdated reports whether the issuer is no longer wanted, or its settings have changed. A change may fix a failure,
 // so it justifies an immediate fetch.
-func (f issuerPoller) isOutdated(now *DesiredIssuer) bool {
-	return now == nil || now.Issuer != f.Issuer || !slices.Equal(now.Guard.Private, f.Guard.Private) || !now.Proxy.Equal(f.Proxy)
+func (p issuerPoller) isOutdated(now *DesiredIssuer) bool {
+	return now == nil || now.Issuer != p.Issuer || !slices.Equal(now.Guard.Private, p.Guard.Private) || !now.Proxy.Equal(p.Proxy)
 }
 
 // Start polls the desired issuers, and deletes the keys of issuers that no policy names, until ctx ends.
-func (k *Syncer) Start(ctx context.Context) error {
+func (s *Syncer) Start(ctx context.Context) error {
 	var running sync.WaitGroup
 	defer running.Wait()
 	followers := map[string]issuerPoller{}
@@ -117,12 +117,12 @@ func (k *Syncer) Start(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-k.changed:
+		case <-s.changed:
 		case <-retry:
 		}
-		k.mu.Lock()
-		wanted, named := k.wanted, k.named
-		k.mu.Unlock()
+		s.mu.Lock()
+		wanted, named := s.wanted, s.named
+		s.mu.Unlock()
 		for id, f := range followers {
 			if f.isOutdated(wanted[id]) {
 				f.stop()
@@ -133,25 +133,25 @@ func (k *Syncer) Start(ctx context.Context) error {
 			if _, runs := followers[id]; !runs {
 				following, stop := context.WithCancel(ctx)
 				followers[id] = issuerPoller{w, stop}
-				running.Go(func() { k.follow(following, id) })
+				running.Go(func() { s.follow(following, id) })
 			}
 		}
 		if kept != nil && kept.Equal(named) {
 			continue
 		}
 		kept = named
-		if err := k.deleteExcept(ctx, named); err != nil && ctx.Err() == nil {
+		if err := s.deleteExcept(ctx, named); err != nil && ctx.Err() == nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Cannot delete the keys of issuers that no policy names")
 			kept, retry = nil, time.After(interval)
 		}
 	}
 }
 
-func (k *Syncer) follow(ctx context.Context, id string) {
+func (s *Syncer) follow(ctx context.Context, id string) {
 	retry := firstRetry
-	for w := k.current(id); w != nil; w = k.current(id) {
+	for w := s.current(id); w != nil; w = s.current(id) {
 		delay := interval
-		if k.fetchRegularly(ctx, w) {
+		if s.fetchRegularly(ctx, w) {
 			retry = firstRetry
 		} else {
 			delay, retry = min(retry, interval), min(2*retry, interval)
@@ -166,15 +166,15 @@ func (k *Syncer) follow(ctx context.Context, id string) {
 
 // fetchRegularly does one of the leader's regular fetches. It reads the record before it contacts the issuer, so that
 // it cannot overwrite newer keys from a Refresh.
-func (k *Syncer) fetchRegularly(ctx context.Context, w *DesiredIssuer) (succeeded bool) {
-	r, err := k.get(ctx, w.Issuer)
+func (s *Syncer) fetchRegularly(ctx context.Context, w *DesiredIssuer) (succeeded bool) {
+	r, err := s.get(ctx, w.Issuer)
 	if err == nil {
-		keys, failure := k.fetcher.fetch(ctx, w)
+		keys, failure := s.fetcher.fetch(ctx, w)
 		if ctx.Err() != nil {
 			return false
 		}
 		if r.setResult(keys, failure) {
-			err = k.save(ctx, r)
+			err = s.save(ctx, r)
 			if failure != nil {
 				ctrl.LoggerFrom(ctx).Info("Cannot fetch the keys of an issuer", "issuer", w.URL, "reason", failure.Error())
 			}

@@ -23,8 +23,8 @@ type Partners struct {
 //
 // Proxy Pods receive each set as a separate group. That way, proxy Pods of all releases keep the sets apart, even when
 // a server fails.
-func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
-	isPair := func(p, d *corev1.Pod) bool { return o.pairs == nil || o.pairs.Pairs(originOf(p), originOf(d)) }
+func (r PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
+	isPair := func(p, d *corev1.Pod) bool { return r.pairs == nil || r.pairs.Pairs(originOf(p), originOf(d)) }
 	choices := map[pairing.Origin]int{}
 	for _, d := range decode {
 		if _, isCounted := choices[originOf(d)]; !isCounted {
@@ -47,7 +47,7 @@ func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
 		})
 		i := -1
 		if len(own) == 0 {
-			i = lastThatSuits(all, func(p *corev1.Pod) bool { return isPair(p, d) })
+			i = lastCompatible(all, func(p *corev1.Pod) bool { return isPair(p, d) })
 		}
 		if i < 0 {
 			all, i = append(all, Partners{Prefill: own}), len(all)
@@ -58,7 +58,7 @@ func (o PodRevisions) Partners(prefill, decode []*corev1.Pod) (all []Partners) {
 }
 
 // lastCompatible returns the index of the last set whose prefill servers all satisfy isPartner, or -1.
-func lastThatSuits(all []Partners, isPartner func(prefill *corev1.Pod) bool) int {
+func lastCompatible(all []Partners, isPartner func(prefill *corev1.Pod) bool) int {
 	for i, candidate := range slices.Backward(all) {
 		if !slices.ContainsFunc(candidate.Prefill, func(p *corev1.Pod) bool { return !isPartner(p) }) {
 			return i

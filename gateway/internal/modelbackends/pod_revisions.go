@@ -50,8 +50,8 @@ func NewPodRevisions(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.Cont
 	return o
 }
 
-func (o PodRevisions) modelOf(t revision.Template) engine.Model {
-	return modelinfo.Template(t).EngineModel(engine.RouteOf(o.ms))
+func (r PodRevisions) modelOf(t revision.Template) engine.Model {
+	return modelinfo.Template(t).EngineModel(engine.RouteOf(r.ms))
 }
 
 func decode(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision) (*state.Revisions, error) {
@@ -63,21 +63,21 @@ func decode(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRev
 }
 
 // revisionOf returns a Pod's revision, or nil if that revision is missing.
-func (o PodRevisions) of(pod *corev1.Pod) *state.Revision {
-	if o.revisions == nil {
+func (r PodRevisions) revisionOf(pod *corev1.Pod) *state.Revision {
+	if r.revisions == nil {
 		return nil
 	}
-	return o.revisions.Get(pod.Labels[names.LabelRevision])
+	return r.revisions.Get(pod.Labels[names.LabelRevision])
 }
 
 // Template returns the template from which an entry Pod was created. If the Pod's revision is missing, it returns the
 // spec's template as the best guess.
-func (o PodRevisions) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
+func (r PodRevisions) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
 	var template revision.Template
-	if own := o.of(pod); own != nil {
+	if own := r.revisionOf(pod); own != nil {
 		template = own.Template
 	} else {
-		template.Roles = engineplugin.Expand(o.ms).Spec.Template.Roles
+		template.Roles = engineplugin.Expand(r.ms).Spec.Template.Roles
 	}
 	role, _ := template.Role(pod.Labels[names.LabelRole])
 	return &role.EntryTemplate
@@ -85,26 +85,26 @@ func (o PodRevisions) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpe
 
 // server returns an entry Pod's server settings. If the Pod's revision is missing, it reads them from the Pod's
 // containers, or, failing that, from the spec as the best guess.
-func (o PodRevisions) server(pod *corev1.Pod) *engine.Server {
+func (r PodRevisions) server(pod *corev1.Pod) *engine.Server {
 	role := pod.Labels[names.LabelRole]
-	if own := o.of(pod); own != nil {
-		return o.read(own.Hash, role, func() engine.Model { return o.modelOf(own.Template) })
+	if own := r.revisionOf(pod); own != nil {
+		return r.read(own.Hash, role, func() engine.Model { return r.modelOf(own.Template) })
 	}
 	if len(pod.Spec.Containers) > 0 {
 		return engine.Read(&pod.Spec)
 	}
-	return o.newest(cmp.Or(o.placeOf(pod), role))
+	return r.newest(cmp.Or(r.servingRole(pod), role))
 }
 
 // Engines returns the engines that serve the model's requests now, or will after a rollout. An unknown engine appears
 // as nil.
-func (o PodRevisions) Engines(pods []*corev1.Pod) []*engine.Engine {
-	engines := []*engine.Engine{o.newest(engine.RequestRole(o.ms)).Engine}
+func (r PodRevisions) Engines(pods []*corev1.Pod) []*engine.Engine {
+	engines := []*engine.Engine{r.newest(engine.RequestRole(r.ms)).Engine}
 	for _, pod := range pods {
-		if o.placeOf(pod) == "" {
+		if r.servingRole(pod) == "" {
 			continue
 		}
-		if e := o.server(pod).Engine; !slices.Contains(engines, e) {
+		if e := r.server(pod).Engine; !slices.Contains(engines, e) {
 			engines = append(engines, e)
 		}
 	}
@@ -112,29 +112,29 @@ func (o PodRevisions) Engines(pods []*corev1.Pod) []*engine.Engine {
 }
 
 // newest returns the server settings that a newly created entry Pod of a role would have.
-func (o PodRevisions) newest(role string) *engine.Server {
-	if o.revisions == nil {
-		return o.read("", role, func() engine.Model { return engine.ModelOf(engineplugin.Expand(o.ms)) })
+func (r PodRevisions) newest(role string) *engine.Server {
+	if r.revisions == nil {
+		return r.read("", role, func() engine.Model { return engine.ModelOf(engineplugin.Expand(r.ms)) })
 	}
-	update := o.revisions.Update
-	return o.read(update.Hash, role, func() engine.Model { return o.modelOf(update.Template) })
+	update := r.revisions.Update
+	return r.read(update.Hash, role, func() engine.Model { return r.modelOf(update.Template) })
 }
 
-func (o PodRevisions) read(hash, role string, model func() engine.Model) *engine.Server {
+func (r PodRevisions) read(hash, role string, model func() engine.Model) *engine.Server {
 	key := [2]string{hash, role}
-	if o.servers[key] == nil {
+	if r.servers[key] == nil {
 		m := model()
 		own, _ := (&revision.Template{Roles: m.Roles}).Role(role)
-		o.servers[key] = m.Entry(&own)
+		r.servers[key] = m.Entry(&own)
 	}
-	return o.servers[key]
+	return r.servers[key]
 }
 
 // servingRole returns the role in the current spec for which a Pod receives requests, or "" if it receives none. After
 // a role has been renamed, only the serving label that the manager has set shows that.
-func (o PodRevisions) placeOf(pod *corev1.Pod) string {
+func (r PodRevisions) servingRole(pod *corev1.Pod) string {
 	role, serving := pod.Labels[names.LabelRole], ServingValue(pod)
-	front, prefill := engine.RequestRole(o.ms), prefilldecode.Of(o.ms).PrefillRole
+	front, prefill := engine.RequestRole(r.ms), prefilldecode.Of(r.ms).PrefillRole
 	switch {
 	case pod.Labels[names.LabelEntry] != names.EntryValue:
 		return ""
@@ -150,17 +150,17 @@ func (o PodRevisions) placeOf(pod *corev1.Pod) string {
 
 // Port returns the port on which an entry Pod accepts a route's requests. ofRoute is the route's port according to the
 // current spec.
-func (o PodRevisions) Port(pod *corev1.Pod, ofRoute int32) int32 {
-	server := o.server(pod)
+func (r PodRevisions) Port(pod *corev1.Pod, ofRoute int32) int32 {
+	server := r.server(pod)
 	showsPort := server.ListenPort() > 0 || server.DeclaresPort(func(corev1.ContainerPort) bool { return true })
-	if o.of(pod) == nil && !showsPort {
+	if r.revisionOf(pod) == nil && !showsPort {
 		return ofRoute // Nothing indicates that the Pod differs from the spec.
 	}
-	newest := o.newest(cmp.Or(o.placeOf(pod), pod.Labels[names.LabelRole]))
+	newest := r.newest(cmp.Or(r.servingRole(pod), pod.Labels[names.LabelRole]))
 	own := server.RequestPort(ofRoute, newest)
 	// A gatewayRef can name a port that its Pods do not declare. That port is still used, except for prefill and decode
 	// servers, which are then called on another port.
-	if own == newest.RequestPort(ofRoute, nil) && prefilldecode.Of(o.ms).Protocol == "" {
+	if own == newest.RequestPort(ofRoute, nil) && prefilldecode.Of(r.ms).Protocol == "" {
 		return ofRoute
 	}
 	return own
@@ -169,11 +169,11 @@ func (o PodRevisions) Port(pod *corev1.Pod, ofRoute int32) int32 {
 // Pairs maps each prefill and decode Pod of one group to a revision hash, such that Pods with the same hash belong
 // together. It returns nil if all Pods belong together. That is the case while a rollout changes only one of the two
 // roles, although the Pods' revision labels differ.
-func (o PodRevisions) Pairs(prefill, decode []*corev1.Pod) map[*corev1.Pod]string {
+func (r PodRevisions) Pairs(prefill, decode []*corev1.Pod) map[*corev1.Pod]string {
 	all := slices.Concat(prefill, decode)
 	var present []*state.Revision
 	for _, pod := range all {
-		if own := o.of(pod); own != nil && !slices.Contains(present, own) {
+		if own := r.revisionOf(pod); own != nil && !slices.Contains(present, own) {
 			present = append(present, own)
 		}
 	}

@@ -41,13 +41,13 @@ type Port struct {
 // ServedRevisionsOfModelServing returns how a ModelServing's Pods differ from its spec. pods must be all of the model's
 // Pods.
 func ServedRevisionsOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod, port Port) ServedRevisions {
-	if isAtRest(ms, pods) {
+	if isFullyRolledOut(ms, pods) {
 		return ServedRevisions{}
 	}
 	origins, ofRoute := NewPodRevisions(ms, revisions), route.ForModelServing(ms).Backend.Port
 	var members []servingPod
 	for _, pod := range Newest(pods) {
-		role := origins.placeOf(pod)
+		role := origins.servingRole(pod)
 		if role == "" || HasEnded(pod) {
 			continue
 		}
@@ -69,7 +69,7 @@ func ServedRevisionsOfModelServing(ms *workloadv1alpha1.ModelServing, revisions 
 
 // isFullyRolledOut reports whether all Pods are known to have the spec's revision, in which case the revisions do not
 // have to be decoded.
-func isAtRest(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) bool {
+func isFullyRolledOut(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) bool {
 	isStatusCurrent := ms.Status.UpdateRevision != "" && ms.Status.ObservedGeneration == ms.Generation
 	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		return !isStatusCurrent || pod.Labels[names.LabelRevision] != ms.Status.UpdateRevision

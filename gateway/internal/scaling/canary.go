@@ -54,8 +54,8 @@ func heldGroups(t target) int {
 	if ms == nil || t.subject.Role != "" || !growsOnOldRevision(ms, "") {
 		return 0
 	}
-	for _, judged := range ms.Status.JudgedRevisions {
-		if judged.Revision == ms.Status.UpdateRevision && judged.Failure != nil {
+	for _, analyzed := range ms.Status.JudgedRevisions {
+		if analyzed.Revision == ms.Status.UpdateRevision && analyzed.Failure != nil {
 			// Surge replicas are not part of the requested replica count.
 			return int(max(0, ms.Status.UpdatedReplicas-ms.Status.SurgeReplicas))
 		}

@@ -71,8 +71,8 @@ func TestGrowsBesideACanaryThatAQuotaRefuses(t *testing.T) {
 
 func TestGrowsBesideGroupsThatFailRequests(t *testing.T) {
 	const (
-		judged  = `status: {judgedRevisions: [{revision: %s, podSelector: a=b, holdRolloutOn: ServerErrors, since: "2026-01-01T00:00:00Z", failure: %s}]}`
-		failure = `{time: "2026-01-01T00:01:00Z", requests: 5, contradictions: 5}`
+		analyzed = `status: {judgedRevisions: [{revision: %s, podSelector: a=b, holdRolloutOn: ServerErrors, since: "2026-01-01T00:00:00Z", failure: %s}]}`
+		failure  = `{time: "2026-01-01T00:01:00Z", requests: 5, contradictions: 5}`
 	)
 	for name, tc := range map[string]struct {
 		revision, failure string
@@ -89,7 +89,7 @@ func TestGrowsBesideGroupsThatFailRequests(t *testing.T) {
 			b := newBed(t)
 			b.patch(modelServing, "spec: {replicas: 3}")
 			b.patch(modelServing, fmt.Sprintf("status: {fallbackRevision: qwen-old, updateRevision: qwen-new, updatedReplicas: 2, surgeReplicas: %d}", tc.surge))
-			b.patch(modelServing, fmt.Sprintf(judged, tc.revision, tc.failure))
+			b.patch(modelServing, fmt.Sprintf(analyzed, tc.revision, tc.failure))
 			b.autoscale("a", modelServing)
 			b.load(40, 0, "")
 			b.expect("a", 10, tc.replicas, "ReplicasLoading")

@@ -26,24 +26,24 @@ const (
 
 // rejectionReasons are the reasons in a model's conditions that mean that its Pods are not being created or admitted,
 // for example because of a quota.
-var refusals = []string{
+var rejectionReasons = []string{
 	workloadv1alpha1.ReasonCreateFailed, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, aiinfrav1alpha1.ReasonReplicaFailure,
 	workloadv1alpha1.ReasonWithheld,
 }
 
 // findCapacityProblem returns a failing Ready condition if some of a target's replicas, other than canaries, cannot
 // start, and nil otherwise. It also returns how many unscheduled canaries the autoscaler should compensate for.
-func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (_ *readyCondition, unscheduledCanaries int, _ error) {
+func findCapacityProblem(ctx context.Context, from client.Reader, t target, now time.Time) (_ *readyCondition, unscheduledCanaries int, _ error) {
 	unscheduled, err := listUnscheduled(ctx, from, t, now)
 	if err != nil {
 		return nil, 0, err
 	}
-	onTrial, others, err := findCanaries(ctx, from, t, unscheduled)
+	found, others, err := findCanaries(ctx, from, t, unscheduled)
 	if err != nil {
 		return nil, 0, err
 	}
 	// Surge replicas are not part of the requested replica count.
-	unscheduledCanaries = min(onTrial.unscheduled, t.replicas-t.serving)
+	unscheduledCanaries = min(found.unscheduled, t.replicas-t.serving)
 	// A canary's replacement can get the new template too. So beyond the first canary, compensate for only as many
 	// canaries as there are serving replicas.
 	unscheduledCanaries = min(unscheduledCanaries, max(1, t.serving))
@@ -55,8 +55,8 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	// A condition does not say whose Pods are rejected, so ignore it if there are canaries. Requesting replicas that
 	// cannot start is the lesser harm.
 	for _, c := range t.conditions {
-		isRefused := c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(refusals, c.Reason)
-		if isRefused && !onTrial.exist {
+		isRejected := c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(rejectionReasons, c.Reason)
+		if isRejected && !found.exist {
 			causes = append(causes, c.Message)
 		}
 	}

@@ -10,10 +10,10 @@ import (
 )
 
 // findCompetitor returns a failing Ready condition if another autoscaler controls the same replicas, and nil otherwise.
-func findRival(ctx context.Context, from client.Reader, all modelautoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*readyCondition, error) {
-	rival, err := all.Competitor(ctx, from, a)
-	if rival == "" {
+func findCompetitor(ctx context.Context, from client.Reader, all modelautoscalers.Set, a *gangwayv1alpha1.ModelAutoscaler) (*readyCondition, error) {
+	competitor, err := all.Competitor(ctx, from, a)
+	if competitor == "" {
 		return nil, err
 	}
-	return failing(gangwayv1alpha1.ReasonOtherAutoscaler, "%s, so this autoscaler is inactive: delete one of the two", rival), nil
+	return failing(gangwayv1alpha1.ReasonOtherAutoscaler, "%s, so this autoscaler is inactive: delete one of the two", competitor), nil
 }

@@ -108,10 +108,10 @@ func TestIndexFindsTheSameRivalsAsAFullList(t *testing.T) {
 		for i, a := range created {
 			related, err := modelautoscalers.ReadForAutoscaler(t.Context(), reader, a)
 			noError(t, err)
-			rival, err := related.Competitor(t.Context(), reader, a)
+			competitor, err := related.Competitor(t.Context(), reader, a)
 			noError(t, err)
-			if rival != cases[i].rival || related.SubjectOf(a) != all.SubjectOf(a) {
-				t.Errorf("%s, %s: got %v with rival %q, want %v with rival %q", name, a.Name, related.SubjectOf(a), rival, all.SubjectOf(a), cases[i].rival)
+			if competitor != cases[i].rival || related.SubjectOf(a) != all.SubjectOf(a) {
+				t.Errorf("%s, %s: got %v with rival %q, want %v with rival %q", name, a.Name, related.SubjectOf(a), competitor, all.SubjectOf(a), cases[i].rival)
 			}
 			isUnrelated := func(other gangwayv1alpha1.ModelAutoscaler) bool {
 				return all.SubjectOf(&other).Model != all.SubjectOf(a).Model

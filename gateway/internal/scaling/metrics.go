@@ -41,8 +41,8 @@ func (m *metrics) record(a *gangwayv1alpha1.ModelAutoscaler, p pass) {
 	m.unschedulable.WithLabelValues(name).Set(oneIf(p.seen.LacksCapacity))
 }
 
-func oneIf(holds bool) float64 {
-	if holds {
+func oneIf(isTrue bool) float64 {
+	if isTrue {
 		return 1
 	}
 	return 0

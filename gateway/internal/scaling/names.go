@@ -91,12 +91,12 @@ func (s nameSplit) describe(sides ...autoscale.Side) (text string) {
 func (s nameSplit) describeAll() string { return s.describe(autoscale.Earlier, autoscale.Update) }
 
 func (s nameSplit) whyTooMany() *readyCondition {
-	wayOut := "finish or undo the rollout"
+	remedy := "finish or undo the rollout"
 	if s.division.Partition != nil && s.tooMany > s.division.leastWith(2) {
-		wayOut = "lower the partition"
+		remedy = "lower the partition"
 	}
 	return failing(gangwayv1alpha1.ReasonNameWithoutReplica,
-		"cannot keep a replica of each revision, although only one revision serves %s: raise maxReplicas to %d, or %s", s.describeAll(), s.tooMany, wayOut)
+		"cannot keep a replica of each revision, although only one revision serves %s: raise maxReplicas to %d, or %s", s.describeAll(), s.tooMany, remedy)
 }
 
 func (s nameSplit) whyFloor() *readyCondition {
@@ -110,17 +110,17 @@ func (s nameSplit) whyKept(kept [autoscale.Sides]bool) *readyCondition {
 }
 
 func (s nameSplit) whyStarved(starved [autoscale.Sides]bool) *readyCondition {
-	side, wayOut := firstOf(starved), "lower the partition"
+	side, remedy := firstOf(starved), "lower the partition"
 	switch {
 	case side == autoscale.Earlier:
-		wayOut = "raise the partition, or pause the rollout"
+		remedy = "raise the partition, or pause the rollout"
 	case s.division.Growth == workloadv1alpha1.GrowthPaused:
-		wayOut = "resume the rollout"
+		remedy = "resume the rollout"
 	case s.division.Growth == workloadv1alpha1.GrowthUnproven:
-		wayOut = "the new revision must serve first, so check its Pods"
+		remedy = "the new revision must serve first, so check its Pods"
 	}
 	return following(gangwayv1alpha1.ReasonNamesDiffer,
-		"requests for %s need more replicas, but the next replica would run a revision that does not serve that name: %s", s.describe(side), wayOut)
+		"requests for %s need more replicas, but the next replica would run a revision that does not serve that name: %s", s.describe(side), remedy)
 }
 
 func firstOf(sides [autoscale.Sides]bool) autoscale.Side {

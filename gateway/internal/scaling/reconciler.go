@@ -53,8 +53,8 @@ type Reconciler struct {
 	recorder events.EventRecorder
 	metrics  *metrics
 
-	mu       sync.Mutex
-	memories map[types.NamespacedName]autoscalerHistory
+	mu        sync.Mutex
+	histories map[types.NamespacedName]autoscalerHistory
 }
 
 // autoscalerHistory is what one autoscaler remembers between passes. It includes the UID, because a new autoscaler with
@@ -73,7 +73,7 @@ func NewReconciler(
 ) *Reconciler {
 	return &Reconciler{
 		client: c, cached: cached, loads: loads, clock: clock, recorder: recorder,
-		metrics: newMetrics(registry), memories: map[types.NamespacedName]autoscalerHistory{},
+		metrics: newMetrics(registry), histories: map[types.NamespacedName]autoscalerHistory{},
 	}
 }
 
@@ -115,8 +115,8 @@ type pass struct {
 	goal     requestTarget
 	decision autoscale.Decision
 	// schedule is empty if the autoscaler has no schedules. ignoredSchedule says why a schedule is being ignored.
-	schedule      gangwayv1alpha1.ScheduleStatus
-	ignoredWindow error
+	schedule        gangwayv1alpha1.ScheduleStatus
+	ignoredSchedule error
 	// scaled is true if the target was scaled to the decided replica count. rejection is the error if scaling failed.
 	scaled    bool
 	rejection error
@@ -138,12 +138,12 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 		Time: now, Requests: p.partOf(total.InSequences()), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
 		// A RoleScalingAdapter also reports a rejection for a count that is too low, which must not block scaling it
 		// up.
-		LacksCapacity: p.noRoom != nil && p.serving < p.replicas,
+		LacksCapacity: p.capacityProblem != nil && p.serving < p.replicas,
 		ScaledToZero:  meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
 	}
 	p.split = readNameSplit(p.target, int(a.Spec.MaxReplicas))
 	p.seen.OnlyFor = p.split.requestsFor(p.seen.Requests, total)
-	p.schedule, p.ignoredWindow = scalingschedule.At(&a.Spec, now)
+	p.schedule, p.ignoredSchedule = scalingschedule.At(&a.Spec, now)
 	policy, err := p.policy(&a.Spec)
 	if err != nil {
 		return p, err
@@ -157,7 +157,7 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	// A limit, such as the manager's memory, may allow part of the increase, so try smaller steps. Later passes add
 	// whatever else fits.
-	for err, step := p.rejection, (p.decision.Replicas-p.replicas)/2; isRefusal(err) && step > 0; step /= 2 {
+	for err, step := p.rejection, (p.decision.Replicas-p.replicas)/2; isRejection(err) && step > 0; step /= 2 {
 		p.scaled, err = r.scale(ctx, p.target, p.replicas+step)
 		if p.scaled {
 			p.decision.Replicas, p.rejection = p.replicas+step, nil
@@ -180,7 +180,7 @@ func (r *Reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Poli
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	name := client.ObjectKeyFromObject(a)
-	m := r.memories[name]
+	m := r.histories[name]
 	if m.uid != a.UID {
 		m = autoscalerHistory{uid: a.UID}
 		if a.Status.LastScaleTime == nil {
@@ -188,14 +188,14 @@ func (r *Reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Poli
 		}
 	}
 	d, m.History = autoscale.Decide(p, m.History, o)
-	r.memories[name] = m
+	r.histories[name] = m
 	return d
 }
 
 func (r *Reconciler) forget(name types.NamespacedName) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	delete(r.memories, name)
+	delete(r.histories, name)
 	r.metrics.forget(name)
 }
 
@@ -216,7 +216,7 @@ func (r *Reconciler) scale(ctx context.Context, t target, replicas int) (scaled 
 
 // isRejection reports whether an error means that a webhook or policy has rejected the replica count, as opposed to the
 // webhook being unavailable.
-func isRefusal(err error) bool {
+func isRejection(err error) bool {
 	return apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err)
 }
 

@@ -210,7 +210,7 @@ func TestFollowsTheLoadAndRests(t *testing.T) {
 
 	b.must(server.Client.Delete(t.Context(), steady))
 	_, err := b.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(steady)})
-	if left := len(b.memories) + testutil.CollectAndCount(b.metrics.desired); err != nil || left > 0 {
+	if left := len(b.histories) + testutil.CollectAndCount(b.metrics.desired); err != nil || left > 0 {
 		t.Errorf("a deleted autoscaler has left %d entries: %v", left, err)
 	}
 }

@@ -62,9 +62,9 @@ func describeReplica(size demand.Size) string {
 
 // applyTo returns the Policy with its Target set. If the request target is not known, the returned Policy keeps the
 // current replica count, within the Policy's limits.
-func (g requestTarget) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
-	p.Target = g.requests
-	if g.requests == 0 {
+func (t requestTarget) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
+	p.Target = t.requests
+	if t.requests == 0 {
 		kept := min(max(replicas, p.Min), p.Max)
 		p.Min, p.Max, p.Target = kept, kept, demand.MaxSlots
 	}
@@ -72,16 +72,16 @@ func (g requestTarget) applyTo(p autoscale.Policy, replicas int) autoscale.Polic
 }
 
 // whyUnknown returns the Ready condition for an autoscaler whose request target is not known.
-func (g requestTarget) whyUnknown() *readyCondition {
-	if g.replica.Origin == demand.Assumed {
+func (t requestTarget) whyUnknown() *readyCondition {
+	if t.replica.Origin == demand.Assumed {
 		return failing(gangwayv1alpha1.ReasonSizeUnknown,
 			"not scaling, because neither a flag nor the engine reports how many concurrent requests a replica can run: set spec.targetRequests")
 	}
 	return following(gangwayv1alpha1.ReasonSizeUnknown, "not scaling until a proxy Pod finds out how many concurrent requests a server can run")
 }
 
-func (g requestTarget) exceedsSlots() bool {
-	return g.replica.IsKnown() && g.requests > g.replica.Slots
+func (t requestTarget) exceedsSlots() bool {
+	return t.replica.IsKnown() && t.requests > t.replica.Slots
 }
 
 // requestsWait reports whether any requests are waiting, either in the Gateway's queue or inside the engines.
@@ -92,11 +92,11 @@ func (p pass) requestsWait() bool {
 
 // whyRequestsWait returns the Ready condition for an autoscaler that has enough replicas according to its request
 // target, although requests are waiting.
-func (g requestTarget) whyRequestsWait() *readyCondition {
-	if g.exceedsSlots() {
+func (t requestTarget) whyRequestsWait() *readyCondition {
+	if t.exceedsSlots() {
 		return following(gangwayv1alpha1.ReasonRequestsWait, "requests are queued because the target of %d is more than %s: remove or lower spec.targetRequests",
-			g.requests, describeReplica(g.replica))
+			t.requests, describeReplica(t.replica))
 	}
 	return following(gangwayv1alpha1.ReasonRequestsWait,
-		"requests are queued although there are fewer than %d per replica: check the servers and the queue's reserved slots, or set a lower spec.targetRequests", g.requests)
+		"requests are queued although there are fewer than %d per replica: check the servers and the queue's reserved slots, or set a lower spec.targetRequests", t.requests)
 }

@@ -45,10 +45,10 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 		return p.inactive
 	case p.rejection != nil:
 		return failing(gangwayv1alpha1.ReasonUpdateRejected, "cannot scale from %d to %d replicas: %s", p.replicas, p.decision.Replicas, p.rejection)
-	case p.ignoredWindow != nil:
-		return failing(gangwayv1alpha1.ReasonWindowIgnored, "ignoring the %s: specify another city in the same time zone, or upgrade Gangway", p.ignoredWindow)
-	case p.noRoom != nil:
-		return p.noRoom
+	case p.ignoredSchedule != nil:
+		return failing(gangwayv1alpha1.ReasonWindowIgnored, "ignoring the %s: specify another city in the same time zone, or upgrade Gangway", p.ignoredSchedule)
+	case p.capacityProblem != nil:
+		return p.capacityProblem
 	case p.missing != "":
 		return failing(gangwayv1alpha1.ReasonReportsMissing, "not scaling down, because the request count may be incomplete: %s", p.missing)
 	case p.split.tooMany > 0:
@@ -89,14 +89,14 @@ func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondi
 		return p.split.whyKept(d.KeptFor)
 	case d.Falling:
 		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would be enough; up to half of them are removed after the load stays this low for %s", spec.ScaleDownDelay)
-	case p.isAtFloorOfWindow():
+	case p.isAtFloorOfSchedule():
 		return following(gangwayv1alpha1.ReasonScaled, "%s", p.schedule.Message)
 	default:
 		return following(gangwayv1alpha1.ReasonScaled, "the replicas can handle %s, at %d per replica", words.Count(enough, "request"), p.goal.requests)
 	}
 }
 
-func (p pass) isAtFloorOfWindow() bool { return p.decision.Replicas == int(p.schedule.MinReplicas) }
+func (p pass) isAtFloorOfSchedule() bool { return p.decision.Replicas == int(p.schedule.MinReplicas) }
 
 // isAtFloorOfNames reports whether the target would have fewer replicas if all of its revisions served the same model
 // names.
@@ -153,7 +153,7 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 		if p.isAtFloorOfNames(&a.Spec) || p.seen.OnlyFor != [autoscale.Sides]int{} {
 			message += "; only one revision serves " + p.split.describeAll()
 		}
-		if p.isAtFloorOfWindow() {
+		if p.isAtFloorOfSchedule() {
 			message += "; " + p.schedule.Message
 		}
 		if p.mayRemovePausedCanary() {

@@ -37,7 +37,7 @@ type target struct {
 	conditions []metav1.Condition
 	// inactive, if set, says why the autoscaler must not scale at all. capacityProblem, if set, says why it must not
 	// add replicas.
-	inactive, noRoom *readyCondition
+	inactive, capacityProblem *readyCondition
 }
 
 // partOf returns the part of the model's load that the target carries.
@@ -60,7 +60,7 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 		return target{}, err
 	}
 	t := target{subject: all.SubjectOf(a)}
-	t.inactive, err = findRival(ctx, from, all, a)
+	t.inactive, err = findCompetitor(ctx, from, all, a)
 	if err != nil || t.inactive != nil {
 		return t, err
 	}
@@ -87,8 +87,8 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 	case err != nil || t.inactive != nil:
 	case t.replicas == 0:
 		t.inactive = failing(gangwayv1alpha1.ReasonScaledToZero, "the target has 0 replicas, which disables autoscaling: scale it to 1 or more")
-	case t.noRoom == nil && t.serving < t.replicas:
-		t.noRoom, t.unusable, err = findNoRoom(ctx, from, t, now)
+	case t.capacityProblem == nil && t.serving < t.replicas:
+		t.capacityProblem, t.unusable, err = findCapacityProblem(ctx, from, t, now)
 	}
 	t.unusable = max(t.unusable, heldGroups(t))
 	return t, err
@@ -122,7 +122,7 @@ func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha
 		t.inactive = failing(gangwayv1alpha1.ReasonTargetNotFound, "the manager has not processed RoleScalingAdapter %q yet", adapter.Name)
 	case ready.Reason == gangwayv1alpha1.ReasonScaled:
 	case ready.Reason == gangwayv1alpha1.ReasonUpdateRejected:
-		t.noRoom = failing(ready.Reason, says, adapter.Name, ready.Message)
+		t.capacityProblem = failing(ready.Reason, says, adapter.Name, ready.Message)
 	case ready.Reason == gangwayv1alpha1.ReasonScaledToZero:
 		t.inactive = failing(ready.Reason, says, adapter.Name, ready.Message)
 	default:

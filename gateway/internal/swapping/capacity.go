@@ -58,24 +58,24 @@ func (m *modelState) isAdditional(pod *corev1.Pod) bool {
 // willFit reports whether a model's first replica will fit once the victims have stopped, next to the capacity that
 // other queued models have claimed and the competing replicas. A competitor takes whichever GPU becomes free first, so
 // it is not enough that some placement has capacity for all of them.
-func (p *pass) willFit(m *modelState, rivals []competitor, victims []*modelState) bool {
+func (p *pass) willFit(m *modelState, competitors []competitor, victims []*modelState) bool {
 	cluster := p.expected(m, victims)
-	rivals = p.rivalsThatFit(cluster, rivals, victims)
-	return cluster.HasRoom(p.withClaims(m, rivals)) && (len(rivals) == 0 || capacity.FitsAfter(cluster, podsOf(rivals), p.withClaims(m, nil)))
+	competitors = p.competitorsThatFit(cluster, competitors, victims)
+	return cluster.HasRoom(p.withClaims(m, competitors)) && (len(competitors) == 0 || capacity.FitsAfter(cluster, podsOf(competitors), p.withClaims(m, nil)))
 }
 
 // withClaims returns the Pods that must fit together: the first replicas of the models that have claimed capacity, the
 // given competitors, and m's first replica.
-func (p *pass) withClaims(m *modelState, rivals []competitor) []*corev1.Pod {
-	pods := append(firstReplicas(p.claimants), podsOf(rivals)...)
+func (p *pass) withClaims(m *modelState, competitors []competitor) []*corev1.Pod {
+	pods := append(firstReplicas(p.claimants), podsOf(competitors)...)
 	if !slices.Contains(p.claimants, m) {
 		pods = append(pods, m.FirstReplica...)
 	}
 	return pods
 }
 
-func firstReplicas(members []*modelState) (pods []*corev1.Pod) {
-	for _, m := range members {
+func firstReplicas(models []*modelState) (pods []*corev1.Pod) {
+	for _, m := range models {
 		pods = append(pods, m.FirstReplica...)
 	}
 	return pods

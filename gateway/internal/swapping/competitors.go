@@ -23,15 +23,15 @@ type competitor struct {
 	pods  []*corev1.Pod
 }
 
-func podsOf(rivals []competitor) (pods []*corev1.Pod) {
-	for _, r := range rivals {
+func podsOf(competitors []competitor) (pods []*corev1.Pod) {
+	for _, r := range competitors {
 		pods = append(pods, r.pods...)
 	}
 	return pods
 }
 
-func (p *pass) rivalsOf(waiting *modelState) (rivals []competitor) {
-	for _, m := range p.members {
+func (p *pass) competitorsOf(waiting *modelState) (competitors []competitor) {
+	for _, m := range p.models {
 		if m == waiting {
 			continue
 		}
@@ -46,16 +46,16 @@ func (p *pass) rivalsOf(waiting *modelState) (rivals []competitor) {
 			// If the scheduler rejects a replica that fits, the replica is waiting for something other than capacity. The exception
 			// is a recovering model, whose own failure may just have freed that capacity.
 			if m.isRecovering() || !modelbackends.AreUnschedulable(pods) || !p.present.HasRoom(pods) {
-				rivals = append(rivals, competitor{len(rivals), m, pods})
+				competitors = append(competitors, competitor{len(competitors), m, pods})
 			}
 		}
 	}
-	return rivals
+	return competitors
 }
 
 // withUnrelatedPods returns the competitors plus the Pending Pods that request GPUs and do not belong to a model with
 // yieldSeconds. The Pods of a Volcano gang form one competitor, because they are scheduled only together.
-func (p *pass) withUnrelatedPods(rivals []competitor) []competitor {
+func (p *pass) withUnrelatedPods(competitors []competitor) []competitor {
 	if p.unrelated == nil {
 		p.unrelated = map[string][]*corev1.Pod{}
 		for i := range p.cluster.Pods {
@@ -67,11 +67,11 @@ func (p *pass) withUnrelatedPods(rivals []competitor) []competitor {
 		// Pods that fit already are either about to be scheduled, or waiting for something other than capacity.
 		maps.DeleteFunc(p.unrelated, func(_ string, pods []*corev1.Pod) bool { return p.present.HasRoom(pods) })
 	}
-	rivals = slices.Clone(rivals)
+	competitors = slices.Clone(competitors)
 	for _, gang := range slices.Sorted(maps.Keys(p.unrelated)) {
-		rivals = append(rivals, competitor{index: len(rivals), pods: p.unrelated[gang]})
+		competitors = append(competitors, competitor{index: len(competitors), pods: p.unrelated[gang]})
 	}
-	return rivals
+	return competitors
 }
 
 // waitsForGPUs reports whether a Pod may be scheduled as soon as GPUs are free. A Pod that kube-scheduler rejects only for other
@@ -91,9 +91,9 @@ func (m *modelState) isRecovering() bool {
 
 // competitorsThatFit returns the competitors that would be scheduled in a cluster, one after the other, next to the
 // capacity that queued models have claimed.
-func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []competitor, victims []*modelState) (scheduled []competitor) {
+func (p *pass) competitorsThatFit(cluster *capacity.Cluster, competitors []competitor, victims []*modelState) (scheduled []competitor) {
 	taken := firstReplicas(p.claimants)
-	for _, r := range rivals {
+	for _, r := range competitors {
 		if with := slices.Concat(taken, r.pods); !slices.Contains(victims, r.model) && cluster.HasRoom(with) {
 			taken, scheduled = with, append(scheduled, r)
 		}
@@ -104,11 +104,11 @@ func (p *pass) rivalsThatFit(cluster *capacity.Cluster, rivals []competitor, vic
 // extendForCompetitors changes a selection of victims until the waiting model fits next to the competitors that would
 // take the freed capacity. It counts only those competitors, because a large competitor may not fit into the capacity
 // that a few victims free.
-func (p *pass) extendForRivals(m *modelState, rivals []competitor, victims, candidates []candidate) (_ []candidate, fits bool) {
+func (p *pass) extendForCompetitors(m *modelState, competitors []competitor, victims, candidates []candidate) (_ []candidate, fits bool) {
 	var counted []competitor
-	for !p.willFit(m, rivals, modelStatesOf(victims)) {
+	for !p.willFit(m, competitors, modelStatesOf(victims)) {
 		before := len(counted)
-		for _, r := range p.rivalsThatFit(p.expected(m, modelStatesOf(victims)), rivals, modelStatesOf(victims)) {
+		for _, r := range p.competitorsThatFit(p.expected(m, modelStatesOf(victims)), competitors, modelStatesOf(victims)) {
 			if !slices.ContainsFunc(counted, func(other competitor) bool { return other.index == r.index }) {
 				counted = append(counted, r)
 			}
@@ -117,40 +117,40 @@ func (p *pass) extendForRivals(m *modelState, rivals []competitor, victims, cand
 		if !fits || len(counted) == before {
 			// Swapping out a competitor's model removes the competitor too, which the greedy selection does not take
 			// into account.
-			return p.withRivalsAsVictims(m, rivals, candidates)
+			return p.withCompetitorsAsVictims(m, competitors, candidates)
 		}
 	}
-	return p.withoutNeedless(m, rivals, victims), true
+	return p.withoutNeedless(m, competitors, victims), true
 }
 
 // withCompetitorsAsVictims selects as victims the candidates that have competing replicas, and as many other candidates
 // as are still needed.
-func (p *pass) withRivalsAsVictims(m *modelState, rivals []competitor, candidates []candidate) (_ []candidate, fits bool) {
-	hasRival := func(c candidate) bool {
-		return slices.ContainsFunc(rivals, func(r competitor) bool { return r.model == c.modelState })
+func (p *pass) withCompetitorsAsVictims(m *modelState, competitors []competitor, candidates []candidate) (_ []candidate, fits bool) {
+	hasCompetitor := func(c candidate) bool {
+		return slices.ContainsFunc(competitors, func(r competitor) bool { return r.model == c.modelState })
 	}
-	owners := slices.DeleteFunc(slices.Clone(candidates), func(c candidate) bool { return !hasRival(c) })
+	owners := slices.DeleteFunc(slices.Clone(candidates), func(c candidate) bool { return !hasCompetitor(c) })
 	all := modelStatesOf(candidates)
-	remaining := p.rivalsThatFit(p.expected(m, all), rivals, all)
-	others, fits := cheapestVictims(p.expected(m, modelStatesOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasRival))
+	remaining := p.competitorsThatFit(p.expected(m, all), competitors, all)
+	others, fits := cheapestVictims(p.expected(m, modelStatesOf(owners)), p.withClaims(m, remaining), slices.DeleteFunc(slices.Clone(candidates), hasCompetitor))
 	victims := slices.Concat(others, owners)
-	if fits && !p.willFit(m, rivals, modelStatesOf(victims)) {
+	if fits && !p.willFit(m, competitors, modelStatesOf(victims)) {
 		// The competitors could be scheduled on the nodes that the model needs, so more victims are required than with
 		// the best placement.
-		victims, fits = slices.Clone(candidates), p.willFit(m, rivals, all)
+		victims, fits = slices.Clone(candidates), p.willFit(m, competitors, all)
 	}
 	if !fits {
 		return nil, false
 	}
 	slices.SortStableFunc(victims, byAvailability)
-	return p.withoutNeedless(m, rivals, victims), true
+	return p.withoutNeedless(m, competitors, victims), true
 }
 
 // withoutNeedless returns the victims without those whose GPUs the waiting model does not need. It tries to spare the
 // least preferred victims first.
-func (p *pass) withoutNeedless(m *modelState, rivals []competitor, victims []candidate) []candidate {
+func (p *pass) withoutNeedless(m *modelState, competitors []competitor, victims []candidate) []candidate {
 	for i := len(victims) - 1; i >= 0; i-- {
-		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, rivals, modelStatesOf(fewer)) {
+		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, competitors, modelStatesOf(fewer)) {
 			victims = fewer
 		}
 	}

@@ -51,7 +51,7 @@ func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []
 // excludeFailingNodes decides which models exclude nodes in this pass. It adds the models that are leaving a failing node to the queue.
 // It also returns the failed models that cannot get another node yet.
 func (p *pass) excludeFailingNodes(queue []*modelState) (_, staying []*modelState) {
-	for _, m := range p.members {
+	for _, m := range p.models {
 		if len(m.FailingNodes) == 0 {
 			continue
 		}
@@ -109,7 +109,7 @@ func (p *pass) tryExclusion(m *modelState, nodes []string) {
 	// and the change is undone if necessary.
 	unrestricted := m.Model
 	m.Model = unrestricted.excluding(nodes)
-	_, worst := p.selectVictims(m, p.rivalsOf(m))
+	_, worst := p.selectVictims(m, p.competitorsOf(m))
 	if worst <= intermittent || isUnderWay && p.willFit(m, nil, nil) {
 		m.excluded = strings.Join(nodes, ",")
 	} else {

@@ -49,7 +49,7 @@ func (m *Model) UsesKueue() bool { return slices.ContainsFunc(m.FirstReplica, ku
 // readVerdicts reads Kueue's admission decision into the submission of each model that uses Kueue. It also applies to
 // the model's first replica the ResourceFlavors that the replica will probably get.
 func (p *pass) readVerdicts() {
-	for _, m := range p.members {
+	for _, m := range p.models {
 		if !m.UsesKueue() {
 			continue
 		}
@@ -114,7 +114,7 @@ func (p *pass) chooseOption(m *modelState, options []kueuequota.Option) {
 		bestAvailability, bestCost := protected+1, int64(0)
 		for _, option := range options {
 			p.useOption(m, option)
-			victims, worst := p.selectVictims(m, p.rivalsOf(m))
+			victims, worst := p.selectVictims(m, p.competitorsOf(m))
 			if victims == nil && worst == protected {
 				continue
 			}
@@ -186,7 +186,7 @@ func (p *pass) lastToStop(w *kueuequota.Workload) *corev1.Pod {
 func (p *pass) hasOutlivedItsPods(w *kueuequota.Workload) bool {
 	owner := modelinfo.ID{Namespace: w.Namespace, Kind: modelinfo.ModelServing, Name: w.Labels[names.LabelModelServing]}
 	hasScaledToZero := func(m *modelState) bool { return m.ID == owner && m.HasScaledToZero }
-	return w.IsAbandoned() && (owner.Name == "" || slices.ContainsFunc(p.members, hasScaledToZero))
+	return w.IsAbandoned() && (owner.Name == "" || slices.ContainsFunc(p.models, hasScaledToZero))
 }
 
 // awaitsReleasedQuota reports whether Kueue cannot yet admit a model that has claimed capacity, because Pods that hold quota are still
@@ -259,7 +259,7 @@ func (p *pass) kueueObstacle(m *modelState) swapstate.Cause {
 	switch {
 	case s == nil:
 		return swapstate.Cause{}
-	case slices.ContainsFunc(p.members, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
+	case slices.ContainsFunc(p.models, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
 		return swapstate.Cause{Text: earlierModels}
 	case s.verdict == kueuequota.Admitted, s.verdict == kueuequota.LacksCapacity:
 		return swapstate.Cause{}

@@ -28,7 +28,7 @@ type Cluster struct {
 type pass struct {
 	cluster        *Cluster
 	now, recheckAt time.Time
-	members        []*modelState
+	models         []*modelState
 	// owners maps each Pod of a replica to its model. It omits terminating Pods.
 	owners map[*corev1.Pod]*modelState
 	// present is the cluster as it is now, without the Pods of the models in the queue.
@@ -87,7 +87,7 @@ func newPass(all []Model, cluster *Cluster, now time.Time) *pass {
 		model := &all[i]
 		m := &modelState{Model: model, next: Decision{Swap: model.Swap, IsAtZero: model.IsAtZero}, failure: model.Swap.Failure, idleness: model.Swap.Idleness}
 		p.continueRelease(m)
-		p.members, byOwner[m.ID] = append(p.members, m), m
+		p.models, byOwner[m.ID] = append(p.models, m), m
 	}
 	if cluster == nil {
 		return p

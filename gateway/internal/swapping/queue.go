@@ -54,11 +54,11 @@ func (p *pass) enqueue(m *modelState) {
 	case !m.isInDemand() && !m.LacksReports:
 		next.WaitsSince = time.Time{}
 	case next.WaitsSince.IsZero() && m.isInDemand():
-		next.WaitsSince = p.unusedPlace(cmp.Or(m.Since, p.now))
+		next.WaitsSince = p.uniquePosition(cmp.Or(m.Since, p.now))
 	}
 	// Recover a swap-out from the victims' state. Their routes are written first, and the leader may have changed
 	// before this model's route was written.
-	for _, other := range p.members {
+	for _, other := range p.models {
 		stored := &other.Swap // Use the stored state, because enqueue clears For in the next state.
 		if other.next.Swap.Phase == swapstate.Yielded && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
 			next.OthersYieldedAt = stored.Began
@@ -74,26 +74,26 @@ func (p *pass) expectsRetry(m *modelState) bool {
 
 // uniquePosition returns the first time from since on that no model uses as its queue position. Positions must be
 // unique, because a victim identifies the waiting model by that time.
-func (p *pass) unusedPlace(since time.Time) time.Time {
-	for slices.ContainsFunc(p.members, func(m *modelState) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
+func (p *pass) uniquePosition(since time.Time) time.Time {
+	for slices.ContainsFunc(p.models, func(m *modelState) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
 		since = since.Add(time.Nanosecond)
 	}
 	return since
 }
 
 // processQueue makes the decisions for the models in the queue, starting with the model that has waited longest.
-func (p *pass) serve(queue []*modelState) {
+func (p *pass) processQueue(queue []*modelState) {
 	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
 		// A DRA ResourceClaim that has outlived its Pod counts as released. The scheduler waits for it anyway, and its
 		// release would not trigger another pass.
 		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
-	p.candidates = slices.SortedStableFunc(slices.Values(p.members), byVictimPreference)
+	p.candidates = slices.SortedStableFunc(slices.Values(p.models), byVictimPreference)
 	p.readVerdicts()
 	queue, stranded := p.excludeFailingNodes(p.removeAwaitingChecks(queue))
 	queue = p.removeTooLarge(queue)
-	slices.SortStableFunc(queue, func(a, b *modelState) int { return p.placeOf(a).Compare(p.placeOf(b)) })
+	slices.SortStableFunc(queue, func(a, b *modelState) int { return p.queuePosition(a).Compare(p.queuePosition(b)) })
 
 	// A model keeps its claim on capacity even against a model that has waited longer, because the GPUs were not freed
 	// for that other model.
@@ -122,7 +122,7 @@ func (p *pass) serve(queue []*modelState) {
 func (p *pass) offerFreedCapacity(ahead []*modelState) {
 	for _, m := range ahead {
 		hasNoVictims := m.next.Swap.Phase == swapstate.Waiting && m.victims == nil && m.reserved == nil
-		if hasNoVictims && m.kueue == nil && !p.isOverdue(m) && p.willFit(m, p.rivalsOf(m), nil) {
+		if hasNoVictims && m.kueue == nil && !p.isOverdue(m) && p.willFit(m, p.competitorsOf(m), nil) {
 			p.claim(m)
 		}
 	}
@@ -151,7 +151,7 @@ func (p *pass) removeTooLarge(queue []*modelState) []*modelState {
 
 // queuePosition returns the time by which the queue is sorted. A model goes last if it has no requests, or could not
 // use the GPUs that it was given.
-func (p *pass) placeOf(m *modelState) time.Time {
+func (p *pass) queuePosition(m *modelState) time.Time {
 	if m.next.Swap.WaitsSince.IsZero() || p.isOverdue(m) || p.isInBackoff(m) {
 		return p.now.Add(time.Hour)
 	}

@@ -67,18 +67,18 @@ func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 // keepPausesForRetries continues the pauses for the models whose clients are between two attempts. A client with a short timeout
 // would otherwise restart the reservation with each attempt. Nothing is swapped out until a request is waiting again.
 func (p *pass) keepPausesForRetries() {
-	for _, m := range p.members {
+	for _, m := range p.models {
 		if m.isQueued || !p.expectsRetry(m) {
 			continue
 		}
-		paused := slices.DeleteFunc(slices.Clone(p.members), func(v *modelState) bool {
+		paused := slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool {
 			wasPaused := v.Swap.Phase == swapstate.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
 			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
 		})
 		if p.hasPausedTooLong(m, paused) {
 			// No victims are selected for a model outside the queue, so all models that could have been victims back off.
 			couldBeVictim := func(v *modelState) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
-			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.members), func(v *modelState) bool { return !couldBeVictim(v) }))
+			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool { return !couldBeVictim(v) }))
 			continue
 		}
 		for _, v := range paused {
@@ -94,12 +94,12 @@ func (p *pass) canPause(v, waiting *modelState) bool {
 
 // maxDelay returns how long a reservation of the victims may delay requests that time out after bufferTimeout. It is at
 // most half of that time, because the other half is needed for the swaps that follow.
-func maxDelay(hold time.Duration, victims []*modelState) time.Duration {
+func maxDelay(bufferTimeout time.Duration, victims []*modelState) time.Duration {
 	var yield time.Duration
 	for _, v := range victims {
 		yield = max(yield, v.YieldAfter)
 	}
-	return min(hold/2, yield+pauseAllowance)
+	return min(bufferTimeout/2, yield+pauseAllowance)
 }
 
 // hasPausedTooLong reports whether a waiting model has delayed the requests of one of its victims for too long.
@@ -114,17 +114,17 @@ func (p *pass) hasPausedTooLong(m *modelState, victims []*modelState) bool {
 func (p *pass) isReservedAgainst(m, holder *modelState) bool {
 	owner, since := holder.reservedFor, m.next.Swap.WaitsSince
 	// A model with a short holdSeconds typically has a fallback. It must not be able to end every reservation within seconds.
-	hold := max(m.BufferTimeout, minHoldToOvertake)
+	bufferTimeout := max(m.BufferTimeout, minHoldToOvertake)
 	switch {
 	case owner == nil:
 		return false
 	case owner.victims != nil:
 		return true // The holder is being swapped out.
 	case holder.next.Swap.Phase == swapstate.Asked:
-		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(hold, owner.reserved)))
+		return p.isBefore(latest(since, holder.next.Swap.Began).Add(maxDelay(bufferTimeout, owner.reserved)))
 	case owner.loadingVictim != nil:
 		// The wait restarts when a model overtakes the owner, so that later models cannot overtake it one after another.
-		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(hold / 2))
+		return p.isBefore(latest(since, owner.loadingVictim.idleness.At).Add(bufferTimeout / 2))
 	default:
 		return p.isBefore(since.Add(min(headStart, m.BufferTimeout/2)))
 	}
@@ -170,7 +170,7 @@ func (p *pass) recordIdleness(waitingModels []*modelState) {
 			}
 			return *isLimited
 		}
-		for _, m := range p.members {
+		for _, m := range p.models {
 			at := m.idleAt(waiting)
 			isNews := at.After(m.idleness.At) && !at.Before(m.idleness.IgnoredUntil) && p.now.Sub(at) < idleMemory
 			if isNews && m.Pool == waiting.Pool && isInTheWay(m) {

@@ -74,7 +74,7 @@ func (m *modelState) offersStandbyTo(waiting *modelState) bool {
 // The manager then deletes them.
 func (p *pass) releaseStandbyFor(claimant *modelState) {
 	var kept []*modelState
-	for _, m := range p.members {
+	for _, m := range p.models {
 		if len(m.standby) == 0 || !m.isHolder() || !m.standbyNeeded.IsZero() || !m.offersStandbyTo(claimant) {
 			continue
 		}

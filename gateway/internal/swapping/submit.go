@@ -28,20 +28,20 @@ func (p *pass) removeAwaitingChecks(queue []*modelState) []*modelState {
 
 // submit lets the models that wait for Kueue create Pods, and scales the models that must withdraw to zero.
 func (p *pass) submit() {
-	inOrder := slices.DeleteFunc(slices.Clone(p.members), func(m *modelState) bool { return m.kueue == nil })
-	slices.SortStableFunc(inOrder, func(a, b *modelState) int { return p.placeOf(a).Compare(p.placeOf(b)) })
+	inOrder := slices.DeleteFunc(slices.Clone(p.models), func(m *modelState) bool { return m.kueue == nil })
+	slices.SortStableFunc(inOrder, func(a, b *modelState) int { return p.queuePosition(a).Compare(p.queuePosition(b)) })
 	for i, m := range inOrder {
 		next := &m.next.Swap
 		switch {
 		case next.Phase != swapstate.Waiting && next.Phase != swapstate.Next && next.Phase != swapstate.Activated:
-		case slices.ContainsFunc(p.members, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
+		case slices.ContainsFunc(p.models, func(other *modelState) bool { return p.mustWithdrawFor(m, other) }):
 			p.enter(m, swapstate.Waiting)
 			next.Cause = swapstate.Cause{Text: earlierModels}
 		case next.Phase != swapstate.Activated && next.Cause != tooLargeForQuota && p.canHavePods(m, inOrder[:i]):
 			// The model's additional replicas are withheld, because Kueue might evaluate or admit them instead of the first one.
 			m.next.IsAtZero, m.withholds, next.Submitted = false, true, cmp.Or(m.Swap.Submitted, p.now)
 		}
-		if p.needsFirstPlace(m) {
+		if p.needsHeadOfQueue(m) {
 			p.withholdWaitingReplicas(m)
 		}
 	}
@@ -75,7 +75,7 @@ func (p *pass) mustStepAside(m *modelState) bool {
 			(isHopeless || !p.isInBackoff(other) && slices.ContainsFunc(p.candidatesFor(other), isAvailable))
 	}
 	w := m.kueue.workload
-	return m.next.Swap.Cause.IsLasting && w != nil && w.IsWaiting() && slices.ContainsFunc(p.members, isBlocked)
+	return m.next.Swap.Cause.IsLasting && w != nil && w.IsWaiting() && slices.ContainsFunc(p.models, isBlocked)
 }
 
 // mustWithdrawFor reports whether the Pods of a waiting model could take the quota or the nodes that another model is about to get.
@@ -106,13 +106,13 @@ func (p *pass) mustWithdrawFor(m, other *modelState) bool {
 
 // needsHeadOfQueue reports whether other models' additional replicas must leave Kueue's queue so that Kueue evaluates
 // or admits this model.
-func (p *pass) needsFirstPlace(m *modelState) bool {
+func (p *pass) needsHeadOfQueue(m *modelState) bool {
 	isSkipped := !m.next.Swap.Submitted.IsZero() && m.kueue.workload != nil && m.kueue.verdict == kueuequota.Undecided && !p.hasUnrelatedCompetitor(m)
 	return isSkipped || m.victims != nil || slices.Contains(p.claimants, m) && m.kueue.verdict != kueuequota.Admitted
 }
 
 func (p *pass) withholdWaitingReplicas(m *modelState) {
-	for _, other := range p.members {
+	for _, other := range p.models {
 		sharesQueue := other.kueue != nil && other.kueue.clusterQueue == m.kueue.clusterQueue
 		if sharesQueue && other.isHolder() && other.withholdsFor(m) && len(other.Additional) > 0 {
 			other.withholds = true
@@ -132,5 +132,5 @@ func (p *pass) canWithdraw(w *kueuequota.Workload, waiting *modelState) bool {
 // awaitsWithdrawals reports whether the victims of a model must keep running, because the manager has yet to delete competing Pods.
 func (p *pass) awaitsWithdrawals(m *modelState) bool {
 	hasPods := func(other *modelState) bool { return len(other.replicas) > 0 && p.mustWithdrawFor(other, m) }
-	return slices.ContainsFunc(p.members, hasPods) || m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), (*kueuequota.Workload).IsWaiting)
+	return slices.ContainsFunc(p.models, hasPods) || m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), (*kueuequota.Workload).IsWaiting)
 }

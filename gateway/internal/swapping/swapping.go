@@ -47,11 +47,11 @@ type Decision struct {
 // is swapped out, and requests scale their models up from zero.
 func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, recheckAt time.Time) {
 	p := newPass(models, cluster, now)
-	for _, m := range p.members {
+	for _, m := range p.models {
 		p.cancelIgnoredSwapOut(m)
 	}
 	var queue []*modelState
-	for _, m := range p.members {
+	for _, m := range p.models {
 		p.clearBackoff(m)
 		if p.needsCapacity(m) {
 			p.enqueue(m)
@@ -62,13 +62,13 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 	}
 	if cluster != nil {
 		p.keepPausesForRetries()
-		p.serve(queue)
+		p.processQueue(queue)
 		p.withhold()
 		p.submit()
 	}
 
 	decisions := make([]Decision, len(models))
-	for i, m := range p.members {
+	for i, m := range p.models {
 		p.recordFailedStartup(m)
 		p.recordRetry(m)
 		m.next.Swap.Failure, m.next.Swap.ExcludedNodes = m.failure, m.excluded
@@ -92,7 +92,7 @@ func (p *pass) cancelIgnoredSwapOut(m *modelState) {
 		return
 	}
 	m.next = Decision{}
-	for _, other := range p.members {
+	for _, other := range p.models {
 		if other.Swap.OthersYieldedAt.Equal(m.Swap.Began) {
 			other.next.Swap.OthersYieldedAt = time.Time{}
 		}

@@ -36,14 +36,14 @@ func byVictimPreference(a, b *modelState) int {
 // selectVictims returns the models whose GPUs a waiting model needs, and the worst availability among them. It selects
 // a less available model only if the more available models are not enough. The result is nil if even all models
 // together are not enough.
-func (p *pass) selectVictims(m *modelState, rivals []competitor) ([]*modelState, availability) {
+func (p *pass) selectVictims(m *modelState, competitors []competitor) ([]*modelState, availability) {
 	candidates, cluster := p.candidatesFor(m), p.expected(m, nil)
 	victims, fits := cheapestVictims(cluster, p.withClaims(m, nil), candidates)
 	if m.kueue != nil && len(victims) > 1 {
 		victims = preferSingleVictim(cluster.NewFit(p.withClaims(m, nil)), victims, candidates)
 	}
-	if fits && len(rivals) > 0 {
-		victims, fits = p.extendForRivals(m, rivals, victims, candidates)
+	if fits && len(competitors) > 0 {
+		victims, fits = p.extendForCompetitors(m, competitors, victims, candidates)
 	}
 	if !fits {
 		return nil, protected
@@ -142,9 +142,9 @@ func worstOf(victims []candidate) (worst availability) {
 	return worst
 }
 
-func modelStatesOf(victims []candidate) (members []*modelState) {
+func modelStatesOf(victims []candidate) (models []*modelState) {
 	for _, v := range victims {
-		members = append(members, v.modelState)
+		models = append(models, v.modelState)
 	}
-	return members
+	return models
 }

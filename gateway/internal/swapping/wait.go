@@ -42,8 +42,8 @@ import (
 // claimOrWait decides for a queued model that has not claimed capacity yet: it claims free capacity, starts a swap,
 // waits, or is left to the scheduler.
 func (p *pass) claimOrWait(m *modelState) {
-	rivals, cause := p.rivalsOf(m), p.kueueObstacle(m)
-	fits := cause.Text == "" && p.willFit(m, rivals, nil)
+	competitors, cause := p.competitorsOf(m), p.kueueObstacle(m)
+	fits := cause.Text == "" && p.willFit(m, competitors, nil)
 	switch {
 	case fits && !p.isOverdue(m):
 		p.claim(m)
@@ -54,14 +54,14 @@ func (p *pass) claimOrWait(m *modelState) {
 		p.enter(m, swapstate.Waiting)
 		p.recordLostCapacity(m)
 		if cause.Text == "" {
-			cause = p.swapOrExplain(m, rivals)
+			cause = p.swapOrExplain(m, competitors)
 		}
 		m.next.Swap.Cause = cause
 	}
 }
 
 // swapOrExplain swaps out other models for a model that does not fit. It returns why the model has to wait, if it still does.
-func (p *pass) swapOrExplain(m *modelState, rivals []competitor) swapstate.Cause {
+func (p *pass) swapOrExplain(m *modelState, competitors []competitor) swapstate.Cause {
 	if p.isInBackoff(m) {
 		// The model's last swap failed. The status adds that failure and the end of the backoff to this text.
 		return swapstate.Cause{Text: "other models are using the GPUs", IsLasting: p.isBefore(m.backoffEnd().Add(-swapstate.LastingWait))}
@@ -75,7 +75,7 @@ func (p *pass) swapOrExplain(m *modelState, rivals []competitor) swapstate.Cause
 	if p.needsReclaimedQuota(m) {
 		return quotaIsReclaimed
 	}
-	victims, worst := p.selectVictims(m, rivals)
+	victims, worst := p.selectVictims(m, competitors)
 	var note string
 	switch {
 	case victims == nil:
@@ -90,7 +90,7 @@ func (p *pass) swapOrExplain(m *modelState, rivals []competitor) swapstate.Cause
 			return swapstate.Cause{}
 		}
 		return swapstate.Cause{Text: swappingOut}
-	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(rivals), victims):
+	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(competitors), victims):
 		// Gangway cannot withhold these Pods, so the victims would be paused and then lose their GPUs for nothing.
 		note = "; the GPUs are not reserved for it, because Pending Pods of another workload would take them"
 		p.reserve(m, victims, false)

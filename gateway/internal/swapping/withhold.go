@@ -19,7 +19,7 @@ func (m *modelState) withholdsFor(waiting *modelState) bool {
 // its victims are swapped out until it is scheduled, and while a rollout or a recovery replaces its only replica. Nothing is
 // withheld for a model that is merely waiting.
 func (p *pass) withhold() {
-	for _, m := range p.members {
+	for _, m := range p.models {
 		expectsCapacity := m.victims != nil || slices.Contains(p.claimants, m) || p.awaitsOwnCapacity(m)
 		if expectsCapacity {
 			p.withholdAdditionalReplicas(m)
@@ -40,7 +40,7 @@ func (p *pass) couldStartWithoutClaim(m *modelState) bool {
 // admit these Pods as soon as a victim's Pod begins to terminate.
 func (p *pass) awaitsWithheldPods(m *modelState, since time.Time) bool {
 	exists := func(pod *corev1.Pod) bool { return p.owners[pod] != nil }
-	hasPods := slices.ContainsFunc(p.members, func(other *modelState) bool {
+	hasPods := slices.ContainsFunc(p.models, func(other *modelState) bool {
 		return other.Swap.Withholds && other.withholdsFor(m) && slices.ContainsFunc(slices.Concat(other.Additional...), exists)
 	})
 	return hasPods && p.isBefore(since.Add(managerTimeout))
@@ -55,7 +55,7 @@ func (p *pass) awaitsOwnCapacity(m *modelState) bool {
 // freeQuotaOfTooLargeModels scales the models that are too large to zero if they use quota that m needs. Their Pods are never
 // scheduled, but a quota still counts them.
 func (p *pass) freeQuotaOfTooLargeModels(m *modelState) {
-	tooLarge := slices.DeleteFunc(slices.Clone(p.members), func(other *modelState) bool {
+	tooLarge := slices.DeleteFunc(slices.Clone(p.models), func(other *modelState) bool {
 		return !other.isTooLarge || other.next.Swap.Phase != swapstate.Activated || !other.withholdsFor(m)
 	})
 	if len(tooLarge) == 0 || p.expected(m, m.victims).WithinLimits(append(p.withClaims(m, nil), firstReplicas(tooLarge)...)) {
@@ -68,7 +68,7 @@ func (p *pass) freeQuotaOfTooLargeModels(m *modelState) {
 }
 
 func (p *pass) withholdAdditionalReplicas(m *modelState) {
-	others := slices.DeleteFunc(slices.Clone(p.members), func(other *modelState) bool {
+	others := slices.DeleteFunc(slices.Clone(p.models), func(other *modelState) bool {
 		return !other.withholdsFor(m) || len(other.Additional) == 0 && !other.MayMove || other.isLeaving()
 	})
 	if !slices.ContainsFunc(others, func(other *modelState) bool { return !other.withholds }) {

@@ -78,7 +78,7 @@ func (u Users) Apply(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	conn, err := redis.DialContext(ctx, "tcp", address, redis.DialPassword(u.Administrator), redis.DialReadTimeout(timeout), redis.DialWriteTimeout(timeout))
-	if refusal, ok := errors.AsType[redis.Error](err); ok && strings.HasPrefix(refusal.Error(), "WRONGPASS") {
+	if rejection, ok := errors.AsType[redis.Error](err); ok && strings.HasPrefix(rejection.Error(), "WRONGPASS") {
 		return ErrWrongPassword
 	}
 	if err != nil {

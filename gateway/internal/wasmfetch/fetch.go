@@ -17,8 +17,8 @@ const (
 )
 
 func (l *Loader) guardedTransport(r Request) http.RoundTripper {
-	way := egress.Options{Guard: egress.Guard{Private: r.Private, Cluster: *l.cluster.Load()}, Proxy: r.Proxy, Dial: egress.DialWithin(connectTimeout)}
-	return egress.NewTransport(way, &http.Transport{
+	options := egress.Options{Guard: egress.Guard{Private: r.Private, Cluster: *l.cluster.Load()}, Proxy: r.Proxy, Dial: egress.DialWithin(connectTimeout)}
+	return egress.NewTransport(options, &http.Transport{
 		TLSHandshakeTimeout: connectTimeout, ResponseHeaderTimeout: connectTimeout, DisableKeepAlives: true, DisableCompression: true,
 	})
 }

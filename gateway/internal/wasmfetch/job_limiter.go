@@ -13,7 +13,7 @@ type jobLimiter struct {
 
 	mu sync.Mutex
 	// queues contains a queue for each namespace that has a waiting or running job.
-	lines map[string]*namespaceQueue
+	queues map[string]*namespaceQueue
 }
 
 type namespaceQueue struct {
@@ -22,47 +22,47 @@ type namespaceQueue struct {
 }
 
 func newJobLimiter(total, perNamespace int) *jobLimiter {
-	return &jobLimiter{all: make(chan struct{}, total), perNamespace: perNamespace, lines: map[string]*namespaceQueue{}}
+	return &jobLimiter{all: make(chan struct{}, total), perNamespace: perNamespace, queues: map[string]*namespaceQueue{}}
 }
 
 // acquire waits until the job may run. Unless it returns ctx's error, the caller must call end when the job is done.
-func (t *jobLimiter) take(ctx context.Context, namespace string) (end func(), err error) {
-	l := t.join(namespace)
+func (j *jobLimiter) acquire(ctx context.Context, namespace string) (end func(), err error) {
+	l := j.join(namespace)
 	select {
 	case l.front <- struct{}{}:
 	case <-ctx.Done():
-		t.leave(namespace)
+		j.leave(namespace)
 		return nil, ctx.Err()
 	}
 	select {
-	case t.all <- struct{}{}:
+	case j.all <- struct{}{}:
 	case <-ctx.Done():
 		<-l.front
-		t.leave(namespace)
+		j.leave(namespace)
 		return nil, ctx.Err()
 	}
 	return func() {
-		<-t.all
+		<-j.all
 		<-l.front
-		t.leave(namespace)
+		j.leave(namespace)
 	}, nil
 }
 
-func (t *jobLimiter) join(namespace string) *namespaceQueue {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.lines[namespace] == nil {
-		t.lines[namespace] = &namespaceQueue{front: make(chan struct{}, t.perNamespace)}
+func (j *jobLimiter) join(namespace string) *namespaceQueue {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if j.queues[namespace] == nil {
+		j.queues[namespace] = &namespaceQueue{front: make(chan struct{}, j.perNamespace)}
 	}
-	t.lines[namespace].jobs++
-	return t.lines[namespace]
+	j.queues[namespace].jobs++
+	return j.queues[namespace]
 }
 
-func (t *jobLimiter) leave(namespace string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.lines[namespace].jobs--
-	if t.lines[namespace].jobs == 0 {
-		delete(t.lines, namespace)
+func (j *jobLimiter) leave(namespace string) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.queues[namespace].jobs--
+	if j.queues[namespace].jobs == 0 {
+		delete(j.queues, namespace)
 	}
 }

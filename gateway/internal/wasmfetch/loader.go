@@ -27,7 +27,7 @@ import (
 const (
 	// Load waits up to loadWait for new plugins, because a route rejects requests while its plugin is pending. The
 	// first Load can wait for firstLoadWait, because at startup the proxy Pods still have their previous configuration.
-	patience, firstPatience = 500 * time.Millisecond, 15 * time.Second
+	loadWait, firstLoadWait = 500 * time.Millisecond, 15 * time.Second
 
 	firstRetry, maxRetry = time.Second, time.Minute
 
@@ -90,12 +90,12 @@ type job struct {
 	inherited bool
 	cancel    context.CancelFunc
 	// reload signals that a dropped module fits into the memory budget again, and must be loaded again.
-	gotRoom signal
+	reload signal
 
 	result *policies.Plugin
 	// size is the module's size in bytes. It is kept after the module has been dropped for lack of space.
-	size      int
-	lacksRoom bool
+	size          int
+	exceedsBudget bool
 }
 
 // signal is a channel that buffers at most one notification, so that sending never blocks.
@@ -156,9 +156,9 @@ func (l *Loader) Load(ctx context.Context, requests []Request) map[types.Namespa
 func (l *Loader) update(ctx context.Context, requests []Request) (started []*job, wait time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	wait = patience
+	wait = loadWait
 	if l.jobs == nil {
-		wait = firstPatience
+		wait = firstLoadWait
 	}
 	outdated := make(map[types.NamespacedName]*job, len(l.jobs))
 	for _, j := range l.jobs {
@@ -179,7 +179,7 @@ func (l *Loader) update(ctx context.Context, requests []Request) (started []*job
 		j.cancel()
 	}
 	l.jobs = jobs
-	l.divideRoom()
+	l.allocateMemory()
 	return started, wait
 }
 
@@ -192,7 +192,7 @@ func (l *Loader) anyIsPending(jobs []*job) bool {
 // start starts a job for a request. The plugin's previous version stays in effect until the new version has been
 // validated. last is the plugin's previous job, or nil.
 func (l *Loader) start(ctx context.Context, r Request, last *job) *job {
-	j := &job{Request: r, inherited: l.jobs == nil && r.wasAccepted(), gotRoom: make(signal, 1)}
+	j := &job{Request: r, inherited: l.jobs == nil && r.wasAccepted(), reload: make(signal, 1)}
 	j.result = j.pending()
 	var known []byte
 	if last != nil && last.UID == r.UID && last.result.Module != nil {
@@ -235,7 +235,7 @@ func (l *Loader) run(ctx context.Context, j *job, known []byte) {
 		}
 		select {
 		case <-retry:
-		case <-j.gotRoom:
+		case <-j.reload:
 		case <-ctx.Done():
 			return
 		}
@@ -247,31 +247,31 @@ func (l *Loader) run(ctx context.Context, j *job, known []byte) {
 func (l *Loader) record(j *job, result *policies.Plugin) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	j.gotRoom.clear()
+	j.reload.clear()
 	if result.Reason == j.result.Reason && result.Message == j.result.Message {
 		return false
 	}
-	j.result, j.size, j.lacksRoom = result, len(result.Module), false
-	l.divideRoom()
+	j.result, j.size, j.exceedsBudget = result, len(result.Module), false
+	l.allocateMemory()
 	return true
 }
 
 // allocateMemory drops the modules that do not fit into the memory budget, and reloads the dropped modules that fit
 // again. The caller must hold mu.
-func (l *Loader) divideRoom() {
-	claims := make([]memoryRequest, len(l.jobs))
+func (l *Loader) allocateMemory() {
+	requests := make([]memoryRequest, len(l.jobs))
 	for i, j := range l.jobs {
-		claims[i] = memoryRequest{j.Namespace, j.size}
+		requests[i] = memoryRequest{j.Namespace, j.size}
 	}
-	for i, granted := range grant(claims) {
+	for i, granted := range grant(requests) {
 		j := l.jobs[i]
 		switch {
-		case !granted && !j.lacksRoom:
-			j.result = &policies.Plugin{Reason: policies.ReasonInvalidModule, Message: claims[i].refusal()}
-		case granted && j.lacksRoom:
+		case !granted && !j.exceedsBudget:
+			j.result = &policies.Plugin{Reason: policies.ReasonInvalidModule, Message: requests[i].rejectionMessage()}
+		case granted && j.exceedsBudget:
 			j.result = j.pending()
-			j.gotRoom.send()
+			j.reload.send()
 		}
-		j.lacksRoom = !granted
+		j.exceedsBudget = !granted
 	}
 }

@@ -6,7 +6,7 @@ import "fmt"
 // can all be in a single message to a proxy Pod, which accepts at most 256 MiB.
 const (
 	// sharedBudget is the number of bytes that go to the oldest plugins, regardless of their namespace.
-	commonRoom = 128 << 20
+	sharedBudget = 128 << 20
 	// reserve is the additional number of bytes for plugins that do not fit into sharedBudget, so that one namespace
 	// cannot lock out all others.
 	reserve = 64 << 20
@@ -24,10 +24,10 @@ type memoryRequest struct {
 // grant reports which requests fit into the memory budget. The requests must be sorted with the oldest plugin first.
 // The result depends on nothing else, so all replicas decide alike, regardless of the order in which they have loaded
 // the modules.
-func grant(claims []memoryRequest) []bool {
-	granted, held := make([]bool, len(claims)), map[string]int{}
-	free := commonRoom
-	for i, c := range claims {
+func grant(requests []memoryRequest) []bool {
+	granted, held := make([]bool, len(requests)), map[string]int{}
+	free := sharedBudget
+	for i, c := range requests {
 		if c.size <= free {
 			granted[i] = true
 			free -= c.size
@@ -35,7 +35,7 @@ func grant(claims []memoryRequest) []bool {
 		}
 	}
 	free = reserve
-	for i, c := range claims {
+	for i, c := range requests {
 		if !granted[i] && c.size <= free && held[c.namespace]+c.size <= namespaceShare {
 			granted[i] = true
 			free -= c.size
@@ -45,8 +45,8 @@ func grant(claims []memoryRequest) []bool {
 	return granted
 }
 
-func (c memoryRequest) refusal() string {
+func (r memoryRequest) rejectionMessage() string {
 	return fmt.Sprintf("spec.wasm: there is not enough space for this module of %d bytes. Older WasmPlugins use up the %d MiB that all namespaces share, "+
 		"and another %d MiB is reserved for namespaces whose modules total at most %d MiB; use smaller or fewer modules",
-		c.size, commonRoom>>20, reserve>>20, namespaceShare>>20)
+		r.size, sharedBudget>>20, reserve>>20, namespaceShare>>20)
 }

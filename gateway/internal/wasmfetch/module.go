@@ -45,7 +45,7 @@ func settingsOf(p *gangwayv1alpha1.WasmPlugin) settings.Plugin {
 // from an earlier version of the plugin.
 func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.Plugin {
 	s := settingsOf(r.WasmPlugin)
-	refuse := func(reason gatewayv1.PolicyConditionReason, format string, args ...any) *policies.Plugin {
+	reject := func(reason gatewayv1.PolicyConditionReason, format string, args ...any) *policies.Plugin {
 		// Sanitize and truncate the message, because parts of it come from servers and modules, and the API server
 		// limits its length.
 		return &policies.Plugin{Settings: s, Reason: reason, Message: fmt.Sprintf("%.2000s", strings.ToValidUTF8(fmt.Sprintf(format, args...), "?"))}
@@ -56,43 +56,43 @@ func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.P
 		if r.Spec.Wasm.URL != "" {
 			// Keep the download slot until the file has been validated. Otherwise any number of files could be waiting
 			// for validation in memory.
-			endFetch, err := l.fetches.take(ctx, r.Namespace)
+			endFetch, err := l.fetches.acquire(ctx, r.Namespace)
 			if err != nil {
-				return refuse(policies.ReasonPending, "%s: %v", field, err)
+				return reject(policies.ReasonPending, "%s: %v", field, err)
 			}
 			defer endFetch()
 		}
 		var err error
 		file, err = read(ctx, r)
 		if err != nil {
-			return refuse(policies.ReasonModuleNotFound, "%s: %v", field, err)
+			return reject(policies.ReasonModuleNotFound, "%s: %v", field, err)
 		}
 		if sum := fmt.Sprintf("%x", sha256.Sum256(file)); s.SHA256 != "" && !strings.EqualFold(sum, s.SHA256) {
-			return refuse(policies.ReasonChecksumMismatch, "spec.wasm.sha256 is %s, but the checksum of the file from %s is %s; correct one of them", s.SHA256, field, sum)
+			return reject(policies.ReasonChecksumMismatch, "spec.wasm.sha256 is %s, but the checksum of the file from %s is %s; correct one of them", s.SHA256, field, sum)
 		}
 	}
 	// A small file can contain a large module, so it is decompressed only after the job has acquired the validation
 	// slot.
-	endCheck, err := l.checks.take(ctx, r.Namespace)
+	endCheck, err := l.checks.acquire(ctx, r.Namespace)
 	if err != nil {
-		return refuse(policies.ReasonPending, "%s: %v", field, err)
+		return reject(policies.ReasonPending, "%s: %v", field, err)
 	}
 	defer endCheck()
 	if module == nil {
 		module, err = decompress(file)
 		if err != nil {
-			return refuse(policies.ReasonInvalidModule, "%s: %v", field, err)
+			return reject(policies.ReasonInvalidModule, "%s: %v", field, err)
 		}
 	}
 	switch err := wasm.Check(module, s); {
 	case errors.Is(err, wasm.ErrMemory):
-		return refuse(gatewayv1.PolicyReasonInvalid, "spec.sandbox.maxMemoryBytes is %d, but %v; raise it", s.MaxMemory, err)
+		return reject(gatewayv1.PolicyReasonInvalid, "spec.sandbox.maxMemoryBytes is %d, but %v; raise it", s.MaxMemory, err)
 	case errors.Is(err, wasm.ErrStart):
-		return refuse(gatewayv1.PolicyReasonInvalid, "With spec.rootID %q and spec.sandbox.maxMemoryBytes %d, %v; correct them or the module", s.RootID, s.MaxMemory, err)
+		return reject(gatewayv1.PolicyReasonInvalid, "With spec.rootID %q and spec.sandbox.maxMemoryBytes %d, %v; correct them or the module", s.RootID, s.MaxMemory, err)
 	case errors.Is(err, wasm.ErrConfig):
-		return refuse(gatewayv1.PolicyReasonInvalid, "spec.config: %v; correct it", err)
+		return reject(gatewayv1.PolicyReasonInvalid, "spec.config: %v; correct it", err)
 	case err != nil:
-		return refuse(policies.ReasonInvalidModule, "%s: %v; use a .wasm file that was built with an SDK for proxy-wasm 0.2", field, err)
+		return reject(policies.ReasonInvalidModule, "%s: %v; use a .wasm file that was built with an SDK for proxy-wasm 0.2", field, err)
 	}
 	return &policies.Plugin{Settings: s, Module: module}
 }

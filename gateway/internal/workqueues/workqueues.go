@@ -43,9 +43,9 @@ const (
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // Options returns the options for one controller in the group.
-func (s Group) Options() controller.Options {
+func (g Group) Options() controller.Options {
 	// Create the metrics here, so that replicas that are not the leader export them too.
-	m := metricsOf(s)
+	m := metricsOf(g)
 	return controller.Options{
 		MaxConcurrentReconciles: concurrency,
 		CacheSyncTimeout:        math.MaxInt64, // A cache that is slow to sync must not stop a process that serves proxy Pods.

@@ -12,7 +12,7 @@ import (
 )
 
 // moveTimeout is how long a confirmed move can block all other moves. It matters if a model cannot create its new Pods.
-const claimTimeout = 5 * time.Minute
+const moveTimeout = 5 * time.Minute
 
 // confirmedMove tracks a replica's move to other nodes from its confirmation until its new Pods exist. Until then,
 // reading the cluster would not show the capacity that the move needs.
@@ -28,7 +28,7 @@ type confirmedMove struct {
 
 func (c *confirmedMove) hasBegun() bool { return c.leaving != nil }
 
-func (c *confirmedMove) hasExpired(now time.Time) bool { return now.Sub(c.since) >= claimTimeout }
+func (c *confirmedMove) hasExpired(now time.Time) bool { return now.Sub(c.since) >= moveTimeout }
 
 func (c *confirmedMove) begin(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, record *workloadv1alpha1.FailedStartsStatus) {
 	c.leaving, c.dismissed = uidsOf(podsOf(pods, record.Group, record.RoleID)), uidsOf(waitingReplacement(ms, record, pods))

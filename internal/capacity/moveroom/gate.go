@@ -49,8 +49,8 @@ type Gate struct {
 	isOutdated bool
 	// rechecks counts the reads since a replica last began to need capacity or found capacity. It lengthens the pause
 	// between reads.
-	rechecks int
-	claim    *confirmedMove
+	rechecks   int
+	activeMove *confirmedMove
 }
 
 // Confirm records in nodes which failing replicas have capacity to move, like the package-level Confirm, but postpones
@@ -65,9 +65,9 @@ func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, p
 	view, wait := g.currentView(ctx, isNew)
 	var fitting []candidate
 	if view != nil {
-		fitting = withRoom(view, ms, pods, all)
+		fitting = withCapacity(view, ms, pods, all)
 	}
-	if len(fitting) > 0 && !g.tryClaim(view, keyOf(ms)) {
+	if len(fitting) > 0 && !g.tryReserve(view, keyOf(ms)) {
 		wait = movePoll
 	}
 	if wait > 0 {
@@ -83,8 +83,8 @@ func (g *Gate) currentView(ctx context.Context, isNew bool) (*capacity.View, tim
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := g.Now()
-	if g.claim != nil && g.claim.hasExpired(now) {
-		g.claim = nil
+	if g.activeMove != nil && g.activeMove.hasExpired(now) {
+		g.activeMove = nil
 	}
 	pause := min(recheckInterval*time.Duration(1+g.rechecks/10), maxRecheckInterval)
 	isUrgent := (isNew || g.isOutdated) && !g.hasFailed
@@ -93,7 +93,7 @@ func (g *Gate) currentView(ctx context.Context, isNew bool) (*capacity.View, tim
 	}
 	age := now.Sub(g.readAt)
 	switch {
-	case g.claim != nil:
+	case g.activeMove != nil:
 		return nil, movePoll
 	case g.isReading:
 		return nil, readPoll
@@ -134,17 +134,17 @@ func (g *Gate) read(ctx context.Context) {
 }
 
 // tryReserve gives a model exclusive use of a view for one move, and reports whether it succeeded.
-func (g *Gate) tryClaim(view *capacity.View, model types.NamespacedName) bool {
+func (g *Gate) tryReserve(view *capacity.View, model types.NamespacedName) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.claim != nil || g.view != view {
+	if g.activeMove != nil || g.view != view {
 		return false
 	}
 	if g.missesPods {
 		g.isOutdated = true
 		return false
 	}
-	g.claim = &confirmedMove{model: model, since: g.Now()}
+	g.activeMove = &confirmedMove{model: model, since: g.Now()}
 	return true
 }
 
@@ -155,11 +155,11 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.missesPods = g.missesPods || moved != nil || addsReplacement(&ms.Status, planned)
-	switch c := g.claim; {
+	switch c := g.activeMove; {
 	case c == nil || c.model != keyOf(ms):
 	case c.hasBegun():
 		if c.isComplete(pods, planned) {
-			g.claim = nil
+			g.activeMove = nil
 		}
 	case moved != nil:
 		c.begin(ms, pods, moved)
@@ -171,8 +171,8 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.claim != nil && g.claim.model == keyOf(ms) && !g.claim.hasBegun() {
-		g.claim = nil
+	if g.activeMove != nil && g.activeMove.model == keyOf(ms) && !g.activeMove.hasBegun() {
+		g.activeMove = nil
 	}
 }
 
@@ -180,8 +180,8 @@ func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
 func (g *Gate) Forget(model types.NamespacedName) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.claim != nil && g.claim.model == model {
-		g.claim = nil
+	if g.activeMove != nil && g.activeMove.model == model {
+		g.activeMove = nil
 	}
 }
 

@@ -50,7 +50,7 @@ func Confirm(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[st
 	if err != nil {
 		return fmt.Errorf("find capacity to move Pod %q: %w", all[0].pod.Name, err)
 	}
-	confirm(nodes, withRoom(&view, ms, pods, all))
+	confirm(nodes, withCapacity(&view, ms, pods, all))
 	return nil
 }
 
@@ -69,8 +69,8 @@ func candidates(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map
 	return all
 }
 
-func withRoom(view *capacity.View, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, all []candidate) []candidate {
-	return slices.DeleteFunc(slices.Clone(all), func(c candidate) bool { return !hasRoom(view, ms, c.record, pods, c.pod.Spec.NodeName) })
+func withCapacity(view *capacity.View, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, all []candidate) []candidate {
+	return slices.DeleteFunc(slices.Clone(all), func(c candidate) bool { return !hasCapacity(view, ms, c.record, pods, c.pod.Spec.NodeName) })
 }
 
 func confirm(nodes map[string]*corev1.Node, fitting []candidate) {
@@ -106,7 +106,7 @@ func IsConfirmed(pod *corev1.Pod, nodes map[string]*corev1.Node) bool {
 	return false
 }
 
-func hasRoom(view *capacity.View, ms *workloadv1alpha1.ModelServing, record *workloadv1alpha1.FailedStartsStatus, pods []*corev1.Pod, from string) bool {
+func hasCapacity(view *capacity.View, ms *workloadv1alpha1.ModelServing, record *workloadv1alpha1.FailedStartsStatus, pods []*corev1.Pod, from string) bool {
 	fits := func(roleID string) bool {
 		move := capacity.Move{Pods: podsOf(pods, record.Group, roleID), From: from, Dismissed: waitingReplacement(ms, record, pods)}
 		return view.Cluster != nil && view.Cluster.HasRoomToMove(move, view.Pods)

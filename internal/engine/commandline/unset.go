@@ -14,7 +14,7 @@ var (
 	reference    = regexp.MustCompile(`\$\$|\$\(([A-Za-z_][\w.-]*)\)`)
 	isWholeValue = regexp.MustCompile(`^(-\S+=)?\$\([^()]+\)$`)
 	// serviceVariable matches the names of the environment variables that the kubelet adds for Services.
-	ofService = regexp.MustCompile(`^KUBERNETES_|_SERVICE_(HOST|PORT)|_PORT_\d`)
+	serviceVariable = regexp.MustCompile(`^KUBERNETES_|_SERVICE_(HOST|PORT)|_PORT_\d`)
 	// lwsInShell matches a shell reference to a LeaderWorkerSet variable, such as ${LWS_GROUP_SIZE}, that has no
 	// default value.
 	lwsInShell = regexp.MustCompile(`\$(LWS_\w+)|\$\{(LWS_\w+)\}`)
@@ -40,7 +40,7 @@ func References(text string) (names []string) {
 func Unset(c *corev1.Container) (names []string) {
 	isKnown, words := map[string]bool{}, slices.Concat(c.Command, c.Args)
 	add := func(name string) {
-		mayBeSet := len(c.EnvFrom) > 0 && !IsOfLeaderWorkerSet(name) || ofService.MatchString(name)
+		mayBeSet := len(c.EnvFrom) > 0 && !IsOfLeaderWorkerSet(name) || serviceVariable.MatchString(name)
 		if !isKnown[name] && !mayBeSet {
 			names, isKnown[name] = append(names, name), true
 		}

@@ -26,14 +26,14 @@ type Server struct {
 const weightsPath = "/" + weightsmount.EnvModelPath
 
 func (s *Source) newServer(role *workloadv1alpha1.Role, template *workloadv1alpha1.PodTemplateSpec, index int, isWorker bool) *Server {
-	e, place := engine.Named(s.PluginOf(role.Name)), engine.Model{Roles: s.Roles, Route: s.Route}.RoleContextOf(role, isWorker)
+	e, roleContext := engine.Named(s.PluginOf(role.Name)), engine.Model{Roles: s.Roles, Route: s.Route}.RoleContextOf(role, isWorker)
 	if s.WeightsModel != "" {
-		place.ModelPath = weightsPath
+		roleContext.ModelPath = weightsPath
 	}
 	if s.Route.Protocol != string(e.Protocol) {
-		place.Phase = ""
+		roleContext.Phase = ""
 	}
-	return &Server{Server: e.Read(template, index, place), source: s}
+	return &Server{Server: e.Read(template, index, roleContext), source: s}
 }
 
 // LacksModel reports whether it is certain that neither spec.weights nor the engine's command line specifies a model.

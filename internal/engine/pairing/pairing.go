@@ -66,7 +66,7 @@ func (r *Rule) verdict(prefill, decode Origin) pairResult {
 	key := [2]Origin{prefill, decode}
 	v, known := r.verdicts[key]
 	if !known {
-		v = r.judge(prefill, decode)
+		v = r.compareRevisions(prefill, decode)
 		r.verdicts[key] = v
 	}
 	return v
@@ -74,7 +74,7 @@ func (r *Rule) verdict(prefill, decode Origin) pairResult {
 
 // compareRevisions looks for two compatible revisions, one that contains the prefill server's template and one that
 // contains the decode server's. They may be the same revision.
-func (r *Rule) judge(prefill, decode Origin) pairResult {
+func (r *Rule) compareRevisions(prefill, decode Origin) pairResult {
 	var ofPrefill, ofDecode []string
 	for _, hash := range slices.Concat([]string{prefill.Revision, decode.Revision}, r.hashes) {
 		if r.describes(hash, prefill) {

@@ -61,7 +61,7 @@ type slot struct {
 
 // mustBeRecreated reports whether the observed PodGroup cannot take new members, because it has no active Pods and is
 // either terminating or has the wrong priority class. New Pods must wait until its name is free.
-func (s *slot) mustGoFirst() bool {
+func (s *slot) mustBeRecreated() bool {
 	return s.observed != nil && !s.hasActivePods && (s.observed.DeletionTimestamp != nil || s.observed.Annotations[annotationClass] != s.class)
 }
 
@@ -104,7 +104,7 @@ func (c *gangs) Arrange(g gang.Group) gang.Layout {
 		place := placeOf(g.Name, r, main.class)
 		place.Waits = r.Template != nil && !r.Required && len(r.Active) == 0 && !requiredHaveNodes
 		all.count(g.Name, r, place)
-		place.Waits = place.Waits || place.Misplaced || place.Gang != "" && all.get(place.Gang).mustGoFirst()
+		place.Waits = place.Waits || place.Misplaced || place.Gang != "" && all.get(place.Gang).mustBeRecreated()
 		if r.Template != nil || len(r.Active) > 0 {
 			layout.Places[r.ID] = place
 		}
@@ -204,7 +204,7 @@ func (c *gangs) addWrite(layout *gang.Layout, group, name string, s *slot) {
 	case s.observed == nil && s.wanted:
 		layout.Create = append(layout.Create, c.desired(group, name, s))
 	case s.observed == nil:
-	case !s.wanted || s.mustGoFirst():
+	case !s.wanted || s.mustBeRecreated():
 		layout.Delete = append(layout.Delete, s.observed)
 	default:
 		if updated := reconcile(s.observed, c.desired(group, name, s)); updated != nil {

@@ -282,7 +282,7 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 		}
 	}
 	// A main Workload that is too large is shrunk instead of replaced, so that it keeps its position in the queue.
-	isEnough := func(places, pods int) bool { return places >= pods }
+	isEnough := func(slots, pods int) bool { return slots >= pods }
 	for name, w := range workloads {
 		w.isClosed = w.isClosed || name != group || !maps.EqualFunc(w.observed.counts(), required, isEnough)
 	}

@@ -98,24 +98,24 @@ type ForDeployment struct {
 
 // WhyGated returns why Kueue has not admitted one gated Pod of the Deployment. The results have the same meaning as in
 // Explain.
-func (o *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
-	if known := cmp.Or(o.Recalled, o.Refusal()); known != nil {
+func (d *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refusal, recheck time.Time) {
+	if known := cmp.Or(d.Recalled, d.Refusal()); known != nil {
 		return known, time.Time{}
 	}
 	// Explain considers only Gangway's Pods, and Kueue's Deployment webhook may have replaced the annotation that marks them.
 	marked := *pod
 	marked.Annotations = map[string]string{annotationParent: parentName}
-	return Explain(o.withReason(o.Workloads[pod.UID]), []*corev1.Pod{&marked}, now)
+	return Explain(d.withReason(d.Workloads[pod.UID]), []*corev1.Pod{&marked}, now)
 }
 
 // withReason returns a Workload whose status explains why w is waiting. That is w itself, unless Kueue has not
 // evaluated w and has rejected another of the Deployment's Workloads in the same queue. Kueue skips Workloads that are
 // equivalent to a Workload that does not fit, so only the rejected Workload has a reason.
-func (o *ForDeployment) withReason(w *Workload) *Workload {
+func (d *ForDeployment) withReason(w *Workload) *Workload {
 	if w == nil || w.isEvaluated() {
 		return w
 	}
-	rejected := slices.DeleteFunc(slices.Collect(maps.Values(o.Workloads)), func(other *Workload) bool {
+	rejected := slices.DeleteFunc(slices.Collect(maps.Values(d.Workloads)), func(other *Workload) bool {
 		return other.Spec.QueueName != w.Spec.QueueName || other.DeletionTimestamp != nil || !meta.IsStatusConditionFalse(other.Status.Conditions, conditionQuotaReserved)
 	})
 	if len(rejected) == 0 {

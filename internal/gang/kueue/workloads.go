@@ -212,8 +212,8 @@ func (w *occupancy) releasable(set PodSet) int {
 // canShrink reports whether the Workload's PodSet counts can be lowered to release unused quota. Kueue must have
 // noticed the missing Pods first. If it saw the lower count before that, it would delete a running Pod as excess.
 func (w *occupancy) canShrink() bool {
-	hasUnusedPlaces := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return w.releasable(set) > 0 })
-	return hasUnusedPlaces && w.leaving.total() == 0 && !w.isClosed && w.expected <= w.staying.total() && w.observed.has(conditionLacksPods)
+	hasUnusedSlots := slices.ContainsFunc(w.observed.Spec.PodSets, func(set PodSet) bool { return w.releasable(set) > 0 })
+	return hasUnusedSlots && w.leaving.total() == 0 && !w.isClosed && w.expected <= w.staying.total() && w.observed.has(conditionLacksPods)
 }
 
 func isOwnedBy(w *Workload, ms *workloadv1alpha1.ModelServing) bool {

@@ -63,7 +63,7 @@ type Limit struct {
 
 // fits reports whether an amount of a resource fits into the unallocated part of the queue's capability. A capability
 // of zero for CPU or memory means no limit.
-func (l Limit) hasRoom(name corev1.ResourceName, amount resource.Quantity) bool {
+func (l Limit) fits(name corev1.ResourceName, amount resource.Quantity) bool {
 	capability, total := l.Capability[name], l.Allocated[name].DeepCopy()
 	total.Add(amount)
 	unlimited := capability.IsZero() && (name == corev1.ResourceCPU || name == corev1.ResourceMemory)
@@ -165,7 +165,7 @@ func (q *Queue) obstacles(pg *PodGroup, waiting []*corev1.Pod) gang.Obstacles {
 	if found := q.shortages(waiting); len(found) > 0 {
 		return found
 	}
-	if why := q.whyHeld(pg); why.Message != "" {
+	if why := q.whyBlocked(pg); why.Message != "" {
 		return gang.Obstacles{why}
 	}
 	return nil
@@ -189,7 +189,7 @@ func (q *Queue) shortages(pods []*corev1.Pod) gang.Obstacles {
 	for _, limit := range q.Limits {
 		for _, name := range slices.Sorted(maps.Keys(limit.Capability)) {
 			capability, need := limit.Capability[name], needed[name]
-			if !need.IsZero() && !limit.hasRoom(name, need) {
+			if !need.IsZero() && !limit.fits(name, need) {
 				message := fmt.Sprintf("queue %q has too little %s left: the Pods need %s of its capability of %s"+shortageAdvice,
 					limit.Queue, name, &need, &capability)
 				found = append(found, gang.Obstacle{Kind: gang.QueueShortage, Message: message})

@@ -73,7 +73,7 @@ func AwaitsAdmission(pg *PodGroup) bool {
 
 // whyBlocked returns an obstacle that names the reservations that keep a gang out of its queue. Its message is empty if
 // there are none. Like shortages, it omits the amounts that other workloads use.
-func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
+func (q *Queue) whyBlocked(pg *PodGroup) gang.Obstacle {
 	switch {
 	case !AwaitsAdmission(pg):
 		return gang.Obstacle{}
@@ -83,15 +83,15 @@ func (q *Queue) whyHeld(pg *PodGroup) gang.Obstacle {
 	others := slices.DeleteFunc(slices.Clone(q.Reservations), func(r Reservation) bool {
 		return r.Namespace == pg.Namespace && r.PodGroup == pg.Name // The list can include this gang, because the list and the PodGroup were read at different times.
 	})
-	if why := q.whyCapabilityIsHeld(pg, others); why != "" {
+	if why := q.whyCapabilityIsReserved(pg, others); why != "" {
 		return gang.Obstacle{Kind: gang.QueueReserved, Message: why}
 	}
-	return gang.Obstacle{Kind: gang.ClusterReserved, Message: q.whyClusterIsHeld(pg, others)}
+	return gang.Obstacle{Kind: gang.ClusterReserved, Message: q.whyClusterIsReserved(pg, others)}
 }
 
 // whyCapabilityIsReserved reproduces Volcano's admission check against the capability of the queue and its ancestors.
 // It returns a message if the gang does not fit alongside the reservations of other gangs, and "" otherwise.
-func (q *Queue) whyCapabilityIsHeld(pg *PodGroup, others []Reservation) string {
+func (q *Queue) whyCapabilityIsReserved(pg *PodGroup, others []Reservation) string {
 	needed := *pg.Spec.MinResources
 	for _, limit := range q.Limits {
 		for _, name := range slices.Sorted(maps.Keys(limit.Capability)) {
@@ -103,7 +103,7 @@ func (q *Queue) whyCapabilityIsHeld(pg *PodGroup, others []Reservation) string {
 			for _, r := range holders {
 				total.Add(r.Resources[name])
 			}
-			if len(holders) > 0 && !need.IsZero() && !limit.hasRoom(name, total) {
+			if len(holders) > 0 && !need.IsZero() && !limit.fits(name, total) {
 				return fmt.Sprintf("queue %q is held by %s: Volcano reserves %s for such gangs while they wait for nodes, and this one needs %s of the capability of %s"+
 					queueHeldAdvice, limit.Queue, describeHolders(holders, pg.Namespace), name, &need, &capability)
 			}
@@ -116,7 +116,7 @@ func (q *Queue) whyCapabilityIsHeld(pg *PodGroup, others []Reservation) string {
 // "" if there are none. It cannot reproduce Volcano's check, because the cluster's size is unknown here. It therefore
 // names the reservations of the devices that the gang needs or, for a gang without devices, of any resource that it
 // needs. Other gangs of the same model are ignored, because they usually wait for the same nodes.
-func (q *Queue) whyClusterIsHeld(pg *PodGroup, others []Reservation) string {
+func (q *Queue) whyClusterIsReserved(pg *PodGroup, others []Reservation) string {
 	needed := slices.Sorted(maps.Keys(ptr.Deref(pg.Spec.MinResources, nil)))
 	isDevice := func(name corev1.ResourceName) bool { return strings.Contains(string(name), "/") }
 	if slices.ContainsFunc(needed, isDevice) {

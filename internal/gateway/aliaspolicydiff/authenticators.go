@@ -23,7 +23,7 @@ type source struct {
 
 func (s source) canHave(holder string) bool {
 	switch {
-	case holder == stranger:
+	case holder == unknownHolder:
 		return true
 	case s.issuer != "":
 		return strings.HasPrefix(holder, s.issuer+"#") || strings.HasPrefix(holder, s.issuer+"?sub=")
@@ -39,7 +39,7 @@ const AnyClient = "*"
 type audience struct{ claim, value string }
 
 // acceptance describes which credentials from one source a policy accepts as a client.
-type terms struct {
+type acceptance struct {
 	audiences sets.Set[audience]
 	// allowsUnlisted is true if a credential's holder counts as a client without being listed in any claimValues.
 	allowsUnlisted bool
@@ -53,12 +53,12 @@ type credential struct {
 }
 
 // unknownHolder represents any credential holder that the policies do not name.
-const stranger = ""
+const unknownHolder = ""
 
 // authenticator models a TokenPolicy with apiKeys or jwt, combined with the restrictions of the policies below it that
 // use its clients.
 type authenticator struct {
-	sources map[source]terms
+	sources map[source]acceptance
 	// listed maps each holder in claimValues, written as ISSUER#VALUE, to its client's name.
 	listed map[string]string
 	// allowed is the set of allowedClients, or nil if all clients are allowed. models maps each client that is
@@ -69,7 +69,7 @@ type authenticator struct {
 
 // chain is the sequence of authenticators that a route's requests must pass.
 type chain struct {
-	gates []*authenticator
+	authenticators []*authenticator
 	// isClosed is true if the route rejects every request, because a policy has allowedClients but no policy at or
 	// above it identifies clients.
 	isClosed bool
@@ -83,10 +83,10 @@ func newChain(above []*gangwayv1alpha1.TokenPolicy, own *gangwayv1alpha1.TokenPo
 	}
 	for _, p := range all {
 		if policies.Authenticates(&p.Spec) {
-			c.gates = append(c.gates, newAuthenticator(p))
+			c.authenticators = append(c.authenticators, newAuthenticator(p))
 		}
-		if len(c.gates) > 0 {
-			c.gates[len(c.gates)-1].restrict(&p.Spec)
+		if len(c.authenticators) > 0 {
+			c.authenticators[len(c.authenticators)-1].restrict(&p.Spec)
 		} else if p.Spec.AllowedClients != nil {
 			c.isClosed = true
 		}
@@ -95,10 +95,10 @@ func newChain(above []*gangwayv1alpha1.TokenPolicy, own *gangwayv1alpha1.TokenPo
 }
 
 func newAuthenticator(p *gangwayv1alpha1.TokenPolicy) *authenticator {
-	g := &authenticator{sources: map[source]terms{}, listed: map[string]string{}, models: map[string]sets.Set[string]{}}
+	g := &authenticator{sources: map[source]acceptance{}, listed: map[string]string{}, models: map[string]sets.Set[string]{}}
 	if p.Spec.APIKeys != nil {
 		secret := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}
-		g.sources[source{secret: secret}] = terms{audiences: sets.New(audience{}), allowsUnlisted: true}
+		g.sources[source{secret: secret}] = acceptance{audiences: sets.New(audience{}), allowsUnlisted: true}
 	}
 	urlOf := map[string]string{}
 	for _, i := range p.Spec.JWT {
@@ -107,7 +107,7 @@ func newAuthenticator(p *gangwayv1alpha1.TokenPolicy) *authenticator {
 		for _, value := range i.Audiences {
 			audiences.Insert(audience{cmp.Or(i.AudienceClaim, "aud"), value})
 		}
-		g.sources[source{issuer: i.Issuer, clientClaim: cmp.Or(i.ClientClaim, "sub")}] = terms{audiences, i.AllowUnlisted}
+		g.sources[source{issuer: i.Issuer, clientClaim: cmp.Or(i.ClientClaim, "sub")}] = acceptance{audiences, i.AllowUnlisted}
 	}
 	for _, client := range slices.Backward(p.Spec.Clients) { // If several clients list the same claim value, it belongs to the first of them.
 		for _, written := range ptr.Deref(client.ClaimValues, nil) {
@@ -119,13 +119,13 @@ func newAuthenticator(p *gangwayv1alpha1.TokenPolicy) *authenticator {
 	return g
 }
 
-func (g *authenticator) restrict(spec *gangwayv1alpha1.TokenPolicySpec) {
+func (a *authenticator) restrict(spec *gangwayv1alpha1.TokenPolicySpec) {
 	if spec.AllowedClients != nil {
-		g.allowed = narrowed(g.allowed, spec.AllowedClients)
+		a.allowed = narrowed(a.allowed, spec.AllowedClients)
 	}
 	for _, client := range spec.Clients {
 		if client.Models != nil {
-			g.models[client.Name] = narrowed(g.models[client.Name], *client.Models)
+			a.models[client.Name] = narrowed(a.models[client.Name], *client.Models)
 		}
 	}
 }
@@ -138,15 +138,15 @@ func narrowed(before sets.Set[string], names []string) sets.Set[string] {
 	return before.Intersection(sets.New(names...))
 }
 
-func (g *authenticator) judge(c credential, meantFor audience, alias string) authResult {
-	accepted := g.sources[c.source]
-	listedAs, isListed := g.listed[c.holder]
+func (a *authenticator) authorize(c credential, meantFor audience, alias string) authResult {
+	accepted := a.sources[c.source]
+	listedAs, isListed := a.listed[c.holder]
 	client := cmp.Or(listedAs, c.holder)
 	switch {
 	case !accepted.audiences.Has(meantFor), !isListed && !accepted.allowsUnlisted:
 		return noClient
-	case g.allowed != nil && !g.allowed.Has(client), g.models[client] != nil && !g.models[client].Has(alias):
-		return refused
+	case a.allowed != nil && !a.allowed.Has(client), a.models[client] != nil && !a.models[client].Has(alias):
+		return rejected
 	}
 	return admitted
 }

@@ -25,7 +25,7 @@ func (p pair) checkClients() string {
 	if ofStrict == nil || ofStrict == ofOpen || !admitsMore(newChain(above, ofOpen), newChain(above, ofStrict), p.alias) {
 		return ""
 	}
-	return fmt.Sprintf("%s serves clients that TokenPolicy %q blocks from %s: %s", p.open, ofStrict.Name, p.strict, howToGuard(p.open, ofOpen, ofStrict))
+	return fmt.Sprintf("%s serves clients that TokenPolicy %q blocks from %s: %s", p.open, ofStrict.Name, p.strict, howToProtect(p.open, ofOpen, ofStrict))
 }
 
 // ownPolicy returns the TokenPolicy that is intended to protect a model's route, or nil. That is the policy in force,
@@ -48,7 +48,7 @@ func (m *Model) ownPolicy(all []gangwayv1alpha1.TokenPolicy) (own *gangwayv1alph
 
 // howToProtect returns advice on giving a model the same protection as the wanted policy. own is the model's current
 // policy, or nil. It never advises adding a second policy to a route, because the two would conflict.
-func howToGuard(m *Model, own, wanted *gangwayv1alpha1.TokenPolicy) string {
+func howToProtect(m *Model, own, wanted *gangwayv1alpha1.TokenPolicy) string {
 	target := fmt.Sprintf("{group: %s, kind: HTTPRoute, name: %s}", gatewayv1.GroupName, m.Route.Name)
 	switch {
 	case own != nil:

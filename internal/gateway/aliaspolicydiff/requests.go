@@ -13,7 +13,7 @@ type authResult int8
 
 const (
 	noClient authResult = iota
-	refused
+	rejected
 	admitted
 )
 
@@ -29,13 +29,13 @@ func admitsMore(open, strict chain, alias string) bool {
 		return false
 	case strict.isClosed:
 		return true
-	case len(strict.gates) == 0:
+	case len(strict.authenticators) == 0:
 		return false
 	}
-	gates := append(slices.Clip(open.gates), strict.gates[len(strict.gates)-1])
-	for r := range possibleRequests(gates, alias) {
+	authenticators := append(slices.Clip(open.authenticators), strict.authenticators[len(strict.authenticators)-1])
+	for r := range possibleRequests(authenticators, alias) {
 		stopsAt := slices.IndexFunc(r[:], func(v authResult) bool { return v != admitted })
-		if stopsAt == len(open.gates) {
+		if stopsAt == len(open.authenticators) {
 			return true
 		}
 	}
@@ -48,12 +48,12 @@ func admitsMore(open, strict chain, alias string) bool {
 //
 // It assumes that a Secret can have a key for any name. The admission webhook may not read Secrets, and two routes that
 // are equivalent only until the next key is created do not have the same access policies.
-func possibleRequests(gates []*authenticator, alias string) sets.Set[request] {
-	holders, audiences := sets.New(stranger), map[source]sets.Set[audience]{}
-	for _, g := range gates {
+func possibleRequests(authenticators []*authenticator, alias string) sets.Set[request] {
+	holders, audiences := sets.New(unknownHolder), map[source]sets.Set[audience]{}
+	for _, g := range authenticators {
 		holders = holders.Union(g.allowed).Union(sets.KeySet(g.listed)).Union(sets.KeySet(g.models))
-		for from, terms := range g.sources {
-			audiences[from] = terms.audiences.Union(audiences[from])
+		for from, accepted := range g.sources {
+			audiences[from] = accepted.audiences.Union(audiences[from])
 		}
 	}
 	all := sets.New(request{})
@@ -61,7 +61,7 @@ func possibleRequests(gates []*authenticator, alias string) sets.Set[request] {
 		ofSource := sets.New[request]()
 		for holder := range holders {
 			if from.canHave(holder) {
-				maps.Copy(ofSource, requestsWith(credential{from, holder}, audiences[from], gates, alias))
+				maps.Copy(ofSource, requestsWith(credential{from, holder}, audiences[from], authenticators, alias))
 			}
 		}
 		all = combine(all, ofSource)
@@ -76,12 +76,12 @@ func keysFirst(a, b source) int {
 
 // requestsWith returns the possible requests that carry a single credential. A token can be valid for several
 // audiences, so the result covers every combination of them.
-func requestsWith(c credential, audiences sets.Set[audience], gates []*authenticator, alias string) sets.Set[request] {
+func requestsWith(c credential, audiences sets.Set[audience], authenticators []*authenticator, alias string) sets.Set[request] {
 	all := sets.New(request{})
 	for meantFor := range audiences {
 		var r request
-		for i, g := range gates {
-			r[i] = g.judge(c, meantFor, alias)
+		for i, g := range authenticators {
+			r[i] = g.authorize(c, meantFor, alias)
 		}
 		all = combine(all, sets.New(r))
 	}

@@ -47,7 +47,7 @@ func (s *Settings) Validate() (errs field.ErrorList) {
 			}
 		}
 	}
-	if rule := s.ruleOfURL(); rule != "" {
+	if rule := s.urlProblem(); rule != "" {
 		errs = append(errs, field.Invalid(field.NewPath("--http-proxy"), field.OmitValueType{}, rule))
 	}
 	check("http-proxy-secret", isName, "must be the name of a Secret", s.Secret)
@@ -60,7 +60,7 @@ func (s *Settings) Validate() (errs field.ErrorList) {
 }
 
 // urlProblem returns the validation message for a missing or invalid proxy URL, or "" if there is no problem.
-func (s *Settings) ruleOfURL() string {
+func (s *Settings) urlProblem() string {
 	switch {
 	case s.URL == "" && (s.Secret != "" || len(s.Namespaces)+len(s.Bypass)+len(s.Resolves) > 0):
 		return "is missing, so the other HTTP proxy flags have no effect; set it, or remove them"

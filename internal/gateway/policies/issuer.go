@@ -41,17 +41,17 @@ type KeySet struct {
 // they fetch it in the same way. One team therefore cannot supply another team's keys by using its own URL, Service or
 // certificate authority.
 func KeySetID(namespace string, issuer *gangwayv1alpha1.TokenPolicyIssuer) string {
-	way := []string{issuer.Issuer}
+	parts := []string{issuer.Issuer}
 	if s := issuer.Service; s != nil {
-		way = append(way, "Service", cmp.Or(s.Namespace, namespace), s.Name, fmt.Sprint(s.Port), s.Scheme)
+		parts = append(parts, "Service", cmp.Or(s.Namespace, namespace), s.Name, fmt.Sprint(s.Port), s.Scheme)
 	}
 	if issuer.CAConfigMap != "" {
-		way = append(way, "ConfigMap", namespace, issuer.CAConfigMap)
+		parts = append(parts, "ConfigMap", namespace, issuer.CAConfigMap)
 	}
 	if issuer.JWKSURL != "" {
-		way = append(way, "URL", issuer.JWKSURL)
+		parts = append(parts, "URL", issuer.JWKSURL)
 	}
-	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Appendf(nil, "%q", way)))
+	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Appendf(nil, "%q", parts)))
 }
 
 // KeysScheme returns the URL scheme that is used to fetch an issuer's keys, and the name of the issuer's field that

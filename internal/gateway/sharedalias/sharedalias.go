@@ -31,27 +31,27 @@ func (o Offer) isAlias(name string) bool { return slices.Contains(o.Aliases, nam
 // Advice tells the user how to make a model share a name with another model that also claims it. It returns "" if they
 // already share the name, or if no weight suggests that they are meant to. It does not reveal anything about the spec
 // of a model in another namespace.
-func (o Offer) Advice(rival Offer, name string) string {
-	if o.Namespace != rival.Namespace {
+func (o Offer) Advice(other Offer, name string) string {
+	if o.Namespace != other.Namespace {
 		if o.weighs(name) {
 			return "a weight can split an alias's traffic only within one namespace"
 		}
 		return ""
 	}
 	const makeItAnAlias = "to share it, make it an alias %s, set a weight, and use a different name in models"
-	isListedByRival := rival.isAlias(name) || slices.Contains(rival.Models, name)
+	isListedByOther := other.isAlias(name) || slices.Contains(other.Models, name)
 	switch {
-	case !o.HasWeight && !rival.HasWeight, !isListedByRival, o.Shares(rival, name):
+	case !o.HasWeight && !other.HasWeight, !isListedByOther, o.Shares(other, name):
 		return ""
-	case !o.isAlias(name) && !rival.isAlias(name):
+	case !o.isAlias(name) && !other.isAlias(name):
 		return fmt.Sprintf(makeItAnAlias, "on both models")
 	case !o.isAlias(name):
 		return fmt.Sprintf(makeItAnAlias, "on this model")
-	case !rival.isAlias(name):
+	case !other.isAlias(name):
 		return fmt.Sprintf(makeItAnAlias, "on the other model")
 	case !o.HasWeight:
 		return "to share it, also set gatewayRef.weight on this model"
-	case !rival.HasWeight:
+	case !other.HasWeight:
 		return "to share it, also set gatewayRef.weight on the other model"
 	}
 	return "to share it, give both models the same gatewayRef.host"

@@ -66,7 +66,7 @@ func NewAuthenticator(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) *Au
 
 // mayIdentify reports whether the Authenticator could identify a request's client as name. If the API keys are unknown,
 // any name that is valid in a Secret is possible.
-func (f *Authenticator) mayFind(name string) bool {
+func (f *Authenticator) mayIdentify(name string) bool {
 	isUnlisted := slices.ContainsFunc(f.openIssuers, func(issuer string) bool {
 		return strings.HasPrefix(name, issuer+"#") || strings.HasPrefix(name, issuer+"?sub=")
 	})

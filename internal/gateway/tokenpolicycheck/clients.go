@@ -12,10 +12,10 @@ const AddAuthenticator = "add apiKeys or jwt to this policy, or to a policy abov
 
 // NearestAuthenticators returns the last Authenticator of each chain. A policy without apiKeys or jwt gets its clients
 // from these Authenticators.
-func NearestAuthenticators(ways []AuthenticatorChain) (nearest []*Authenticator) {
-	for _, way := range ways {
-		if len(way) > 0 {
-			nearest = append(nearest, way[len(way)-1])
+func NearestAuthenticators(chains []AuthenticatorChain) (nearest []*Authenticator) {
+	for _, chain := range chains {
+		if len(chain) > 0 {
+			nearest = append(nearest, chain[len(chain)-1])
 		}
 	}
 	return nearest
@@ -24,17 +24,17 @@ func NearestAuthenticators(ways []AuthenticatorChain) (nearest []*Authenticator)
 // UnknownClients returns a mistake for each name in clients and allowedClients that none of the authenticators knows,
 // up to maxMistakes. If a name is misspelled, the client silently gets the default limits and settings, or is denied
 // access to its own model.
-func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Authenticator) (found []Mistake) {
-	if len(finders) == 0 && len(p.Spec.Clients) > 0 {
+func UnknownClients(p *gangwayv1alpha1.TokenPolicy, authenticators ...*Authenticator) (found []Mistake) {
+	if len(authenticators) == 0 && len(p.Spec.Clients) > 0 {
 		return []Mistake{{"spec.clients", fmt.Sprintf("no request can be attributed to %q, because no policy requires an API key or a token", p.Spec.Clients[0].Name), AddAuthenticator}}
 	}
 	isToReport := func(name string) bool {
-		return len(finders) > 0 && len(found) < most && !slices.ContainsFunc(finders, func(f *Authenticator) bool { return f.mayFind(name) })
+		return len(authenticators) > 0 && len(found) < maxMistakes && !slices.ContainsFunc(authenticators, func(f *Authenticator) bool { return f.mayIdentify(name) })
 	}
 	for i, name := range p.Spec.AllowedClients {
 		if isToReport(name) {
-			problem, fix := finders[0].explain(p, name)
-			if len(finders[0].openIssuers) > 0 {
+			problem, fix := authenticators[0].explain(p, name)
+			if len(authenticators[0].openIssuers) > 0 {
 				fix += ". Write a client admitted by allowUnlisted as ISSUER#VALUE"
 			}
 			found = append(found, Mistake{fmt.Sprintf("spec.allowedClients[%d]", i), problem, fix})
@@ -42,7 +42,7 @@ func UnknownClients(p *gangwayv1alpha1.TokenPolicy, finders ...*Authenticator) (
 	}
 	for i, client := range p.Spec.Clients {
 		if isToReport(client.Name) {
-			problem, fix := finders[0].explain(p, client.Name)
+			problem, fix := authenticators[0].explain(p, client.Name)
 			found = append(found, Mistake{fmt.Sprintf("spec.clients[%d].name", i), problem, fix})
 		}
 	}

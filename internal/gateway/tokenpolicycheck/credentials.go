@@ -13,11 +13,11 @@ const UseClientsAbove = "remove apiKeys and jwt from this policy, and list clien
 // NoCommonCredential returns a mistake if, for any of the chains above a policy, no single API key or token passes both
 // that chain and the policy. A request could still pass with two credentials in two headers, but the OpenAI and
 // Anthropic SDKs accept only one key.
-func NoCommonCredential(own *Authenticator, ways []AuthenticatorChain) []Mistake {
+func NoCommonCredential(own *Authenticator, chains []AuthenticatorChain) []Mistake {
 	if own == nil || !(AuthenticatorChain{own}).mayAdmit() {
 		return nil // An empty Secret is reported by a separate message.
 	}
-	for _, above := range ways {
+	for _, above := range chains {
 		if len(above) == 0 || !above.mayAdmit() || append(slices.Clip(above), own).mayAdmit() {
 			continue
 		}
@@ -37,10 +37,10 @@ func NoCommonCredential(own *Authenticator, ways []AuthenticatorChain) []Mistake
 
 // mayAdmit reports whether a single API key or token could pass every Authenticator in the chain, which must not be
 // empty. Audiences and claims are not compared, because a token can have several of each.
-func (w AuthenticatorChain) mayAdmit() bool {
-	issuers := sets.New(w[0].issuers...)
+func (c AuthenticatorChain) mayAdmit() bool {
+	issuers := sets.New(c[0].issuers...)
 	var hashes sets.Set[string] // hashes stays nil for as long as any key could pass.
-	for _, f := range w {
+	for _, f := range c {
 		issuers = issuers.Intersection(sets.New(f.issuers...))
 		switch {
 		case hashes == nil:

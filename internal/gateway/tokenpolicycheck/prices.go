@@ -62,7 +62,7 @@ func ServedNames(model metav1.Object) (names []string) {
 func UnmatchedPrices(spec *gangwayv1alpha1.TokenPolicySpec, matches func(name string) bool, models func() []Model) (found []Mistake) {
 	var known *catalog
 	for i, price := range spec.Prices {
-		if matches(price.Model) || len(found) == most {
+		if matches(price.Model) || len(found) == maxMistakes {
 			continue
 		}
 		if known == nil {

@@ -16,7 +16,7 @@ type Mistake struct {
 }
 
 // maxMistakes limits how many mistakes of one kind a check returns, because a policy can contain a thousand.
-const most = 8
+const maxMistakes = 8
 
 // Message joins mistakes into the message for a status condition.
 func Message(mistakes []Mistake) string {

@@ -78,7 +78,7 @@ const (
 // readVLLM parses only the few metric lines that it needs. A full Prometheus parser would build hundreds of histogram
 // buckets for every server, every second.
 func readVLLM(metrics []byte) Reading {
-	var ranks, running, waiting, cache, input, tokens, answers float64
+	var ranks, running, waiting, cache, input, tokens, completed float64
 	countsOutput := false
 	for line := range bytes.Lines(metrics) {
 		name, labels, _ := bytes.Cut(line, []byte("{"))
@@ -101,13 +101,13 @@ func readVLLM(metrics []byte) Reading {
 		case "vllm:generation_tokens_total":
 			tokens, countsOutput = tokens+valueOf(line), true
 		case "vllm:request_success_total":
-			answers += valueOf(line)
+			completed += valueOf(line)
 		}
 	}
 	size := demand.Size{Slots: count(ranks * vllmDefault), Origin: demand.VLLMDefault}
 	return Reading{
 		Size: size, Running: count(running), Waiting: count(waiting), Cache: amount(cache / max(1, ranks)),
-		Input: amount(input), Output: amount(max(tokens, answers)), CountsOutput: countsOutput,
+		Input: amount(input), Output: amount(max(tokens, completed)), CountsOutput: countsOutput,
 	}
 }
 

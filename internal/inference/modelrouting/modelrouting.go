@@ -87,15 +87,15 @@ func AsksForUsage(r *http.Request, path, backendPath string) bool {
 // PreflightPasses reports whether a browser would send its actual request after a preflight response with these
 // headers. A preflight does not name a model, so the data plane responds to it if it passes the CORS filter of any
 // model.
-func PreflightPasses(r *http.Request, answer http.Header) bool {
+func PreflightPasses(r *http.Request, response http.Header) bool {
 	for name := range strings.SplitSeq(r.Header.Get("Access-Control-Request-Headers"), ",") {
-		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(answer["Access-Control-Allow-Headers"], name) {
+		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(response["Access-Control-Allow-Headers"], name) {
 			return false
 		}
 	}
 	method := r.Header.Get("Access-Control-Request-Method")
 	safelisted := slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodPost}, method)
-	return answer["Access-Control-Allow-Origin"] != nil && (safelisted || httpguts.HeaderValuesContainsToken(answer["Access-Control-Allow-Methods"], method))
+	return response["Access-Control-Allow-Origin"] != nil && (safelisted || httpguts.HeaderValuesContainsToken(response["Access-Control-Allow-Methods"], method))
 }
 
 // List returns the Outcome of a request for one entry of the model list, or for the whole list if entry is empty.

@@ -59,32 +59,32 @@ type WeightedModel struct {
 // This is weighted rendezvous hashing: each model gets a score from its name and the conversation, and the highest
 // score wins. All proxy Pods therefore agree without any state, and when one model's weight or readiness changes,
 // conversations move only to or from that model. The scores must stay the same in all releases.
-func Choose(conversation uint64, shares []WeightedModel) (answers, due int) {
-	var lotOfAnswering, lotOfDue float64
-	for i, s := range shares {
-		lot := s.draw(conversation)
-		if i == 0 || lot > lotOfDue {
-			due, lotOfDue = i, lot
+func Choose(conversation uint64, members []WeightedModel) (chosen, preferred int) {
+	var chosenScore, preferredScore float64
+	for i, s := range members {
+		score := s.score(conversation)
+		if i == 0 || score > preferredScore {
+			preferred, preferredScore = i, score
 		}
-		isBetter := cmp.Or(cmp.Compare(s.Readiness, shares[answers].Readiness), cmp.Compare(lot, lotOfAnswering)) > 0
+		isBetter := cmp.Or(cmp.Compare(s.Readiness, members[chosen].Readiness), cmp.Compare(score, chosenScore)) > 0
 		if i == 0 || isBetter {
-			answers, lotOfAnswering = i, lot
+			chosen, chosenScore = i, score
 		}
 	}
-	return answers, due
+	return chosen, preferred
 }
 
 // score returns the model's rendezvous hash score for a conversation. The probability of having the highest score is
 // proportional to the weight. Models with weight 0 get negative scores, so they rank last and have equal chances among
 // themselves.
-func (s WeightedModel) draw(conversation uint64) float64 {
+func (m WeightedModel) score(conversation uint64) float64 {
 	var seed [16]byte
 	binary.LittleEndian.PutUint64(seed[:], conversation)
-	binary.LittleEndian.PutUint64(seed[8:], xxhash.Sum64String(s.Route))
+	binary.LittleEndian.PutUint64(seed[8:], xxhash.Sum64String(m.Route))
 	const bits = 52
 	betweenZeroAndOne := (float64(xxhash.Sum64(seed[:])>>(64-bits)) + 0.5) / (1 << bits)
-	if s.Weight == 0 {
+	if m.Weight == 0 {
 		return -betweenZeroAndOne
 	}
-	return float64(s.Weight) / -math.Log(betweenZeroAndOne)
+	return float64(m.Weight) / -math.Log(betweenZeroAndOne)
 }

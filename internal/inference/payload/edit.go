@@ -57,7 +57,7 @@ func (r *Request) apply(edit Edit) {
 		r.spans[m] = moved(s)
 	}
 	r.File = moved(r.File)
-	r.place(edit.Field, value, nil)
+	r.setField(edit.Field, value, nil)
 	r.Media = slices.DeleteFunc(slices.Clone(r.Media), old.contains)
 	for i, s := range r.Media {
 		r.Media[i] = moved(s)

@@ -31,7 +31,7 @@ type scanner struct {
 	within []byte
 	// context says what an engine expects of the current value, and part holds the media-related fields of the
 	// innermost object.
-	place      valueContext
+	context    valueContext
 	part       partFields
 	linksMedia bool
 	media      []Span
@@ -40,7 +40,7 @@ type scanner struct {
 }
 
 func (r *Request) scanJSON() error {
-	s := scanner{request: r, data: r.Data, place: inRequest}
+	s := scanner{request: r, data: r.Data, context: inRequest}
 	s.word(byteOrderMark)
 	if s.peek() != '{' {
 		return s.unexpected()
@@ -84,7 +84,7 @@ func (s *scanner) value(depth int) error {
 	case '"':
 		start := s.at
 		ok = s.text()
-		if ok && s.place != inText {
+		if ok && s.context != inText {
 			s.noteString(Span{start, s.at})
 		}
 	case 't', 'f', 'n':
@@ -121,7 +121,7 @@ func (s *scanner) list(depth int, closing byte) (err error) {
 		case !first && !s.take(','):
 			err = s.unexpected()
 		case closing == '}':
-			err = s.member(depth)
+			err = s.field(depth)
 		default:
 			err = s.value(depth)
 			if depth == 2 && s.data[s.at-1] == '}' && len(s.elements) < maxElements {
@@ -134,7 +134,7 @@ func (s *scanner) list(depth int, closing byte) (err error) {
 	}
 }
 
-func (s *scanner) member(depth int) error {
+func (s *scanner) field(depth int) error {
 	quoted := s.peek() == '"'
 	start := s.at
 	if !quoted || !s.text() {
@@ -151,10 +151,10 @@ func (s *scanner) member(depth int) error {
 	if isEscaped && len(key) <= longestKey {
 		name = []byte(nameOf(key))
 	}
-	outer, outerPlace, value := s.within, s.place, s.at
-	s.within, s.place = key, s.place.of(name)
+	outer, outerContext, value := s.within, s.context, s.at
+	s.within, s.context = key, s.context.of(name)
 	err := s.value(depth)
-	s.within, s.place = outer, outerPlace
+	s.within, s.context = outer, outerContext
 	if err == nil && s.data[value] == '"' {
 		s.noteLink(outer, name, Span{value, s.at})
 	}

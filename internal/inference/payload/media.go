@@ -57,8 +57,8 @@ const (
 )
 
 // of returns the context of the named field of an object whose context is p. name must be unquoted and unescaped.
-func (p valueContext) of(name []byte) valueContext {
-	switch p {
+func (c valueContext) of(name []byte) valueContext {
+	switch c {
 	case inRequest:
 		return contextInRequest(name)
 	case inPart:
@@ -130,7 +130,7 @@ type partFields struct {
 
 // noteString handles a string value according to its context: it records the string as media, or saves it for notePart.
 func (s *scanner) noteString(value Span) {
-	switch text := s.textOf(value); s.place {
+	switch text := s.textOf(value); s.context {
 	case inMedia:
 		s.addMediaIf(isLink(text) || isEncoded(text), value)
 	case inTensors:
@@ -162,7 +162,7 @@ func (s *scanner) notePart() {
 		s.addMediaIf(value != (Span{}) && isMediaOfType(kind, s.textOf(value)), value)
 	}
 	// An ID refers to media that the server already has. Some clients also give each message an ID, which is not media.
-	isMessage := kind == "message" || kind == "text" || string(s.within) == `"messages"` || s.place == inRequest
+	isMessage := kind == "message" || kind == "text" || string(s.within) == `"messages"` || s.context == inRequest
 	if p.id != (Span{}) && len(s.media) == p.earlierMedia && !isMessage {
 		s.addMediaIf(isLink(s.textOf(p.id)), p.id)
 	}

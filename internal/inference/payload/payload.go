@@ -122,11 +122,11 @@ var names = [...]string{
 	ImageData: "image_data", AudioData: "audio_data", VideoData: "video_data", Images: "images",
 }
 
-func (m Field) String() string { return names[m] }
+func (f Field) String() string { return names[f] }
 
 // generic reports whether other APIs may use a field of this name with any capitalization. Such a field does not make a
 // request ambiguous, and no route or limit depends on it.
-func (m Field) generic() bool { return Text <= m }
+func (f Field) generic() bool { return Text <= f }
 
 // Span is the byte range of a value in Request.Data. It is zero for an absent field.
 type Span struct{ Start, End int }
@@ -164,8 +164,8 @@ type Request struct {
 
 // array records the offsets at which the first objects of an array-valued field end.
 type array struct {
-	member Field
-	ends   []int
+	field Field
+	ends  []int
 }
 
 // Scan parses a request body and locates its fields. A body that is not declared as a multipart form is parsed as JSON,
@@ -212,7 +212,7 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 			}
 		}
 		if exact {
-			r.place(Field(m), value, elements)
+			r.setField(Field(m), value, elements)
 		}
 		break
 	}
@@ -220,10 +220,10 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 }
 
 // setField stores the Span and the Elements of a field.
-func (r *Request) place(m Field, value Span, elements []int) {
+func (r *Request) setField(m Field, value Span, elements []int) {
 	r.spans[m] = value
 	if r.Elements(m) != nil {
-		r.arrays = slices.DeleteFunc(slices.Clone(r.arrays), func(a array) bool { return a.member == m })
+		r.arrays = slices.DeleteFunc(slices.Clone(r.arrays), func(a array) bool { return a.field == m })
 	}
 	if elements != nil {
 		r.arrays = append(slices.Clip(r.arrays), array{m, elements})
@@ -259,7 +259,7 @@ func Inner(object gjson.Result, name string) (value gjson.Result) {
 // chat.
 func (r *Request) Elements(m Field) []int {
 	for _, a := range r.arrays {
-		if a.member == m {
+		if a.field == m {
 			return a.ends
 		}
 	}

@@ -28,7 +28,7 @@ func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	}
 	for m, s := range &edited.spans {
 		if search.covers(s) {
-			edited.place(Field(m), Span{}, nil)
+			edited.setField(Field(m), Span{}, nil)
 		}
 	}
 	edited.Media = slices.DeleteFunc(edited.Media, search.covers)
@@ -37,7 +37,7 @@ func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 
 // Replace returns the pieces of a JSON body from which the unwanted top-level fields are removed, and to which fields,
 // such as `"a":1,"b":2`, is appended. The pieces share memory with Data. If unwanted is nil, the body is not scanned.
-func (r *Request) Replace(unwanted func(name string) bool, members []byte) (parts [][]byte) {
+func (r *Request) Replace(unwanted func(name string) bool, fields []byte) (parts [][]byte) {
 	search := removal{data: r.Data, unwanted: unwanted, nested: func(string) bool { return false }}
 	if unwanted != nil {
 		search.object(bytes.IndexByte(r.Data, '{'), 1)
@@ -53,7 +53,7 @@ func (r *Request) Replace(unwanted func(name string) bool, members []byte) (part
 	if !empty {
 		parts = append(parts, []byte(","))
 	}
-	return append(parts, members, r.Data[end:])
+	return append(parts, fields, r.Data[end:])
 }
 
 // removal finds the byte ranges to remove from a JSON body that Scan has accepted.
@@ -64,8 +64,8 @@ type removal struct {
 }
 
 // object adds the unwanted fields of the object that starts at the given offset, each together with one comma.
-func (m *removal) object(at, level int) {
-	s := scanner{data: m.data, at: at + 1}
+func (r *removal) object(at, level int) {
+	s := scanner{data: r.data, at: at + 1}
 	for first, kept := true, false; ; first = false {
 		previous := s.at
 		if s.peek() == '}' {
@@ -75,35 +75,35 @@ func (m *removal) object(at, level int) {
 		s.peek()
 		key := s.at
 		s.text()
-		name := nameOf(m.data[key:s.at])
+		name := nameOf(r.data[key:s.at])
 		s.peek()
 		s.take(':')
 		isObject, value := s.peek() == '{', s.at
 		_ = s.value(2) // The JSON is already validated. At this depth, the scanner does not record fields.
-		if m.unwanted(name) {
-			m.add(previous, s.at)
+		if r.unwanted(name) {
+			r.add(previous, s.at)
 			continue
 		}
 		if !first && !kept {
-			m.add(previous, key) // This field becomes the first, so remove the comma before it.
+			r.add(previous, key) // This field becomes the first, so remove the comma before it.
 		}
-		if kept = true; isObject && level < maxNesting && m.nested(name) {
-			m.object(value, level+1)
+		if kept = true; isObject && level < maxNesting && r.nested(name) {
+			r.object(value, level+1)
 		}
 	}
 }
 
 // covers reports whether a value lies within a removed field.
-func (m *removal) covers(value Span) bool {
-	i := sort.Search(len(m.spans), func(i int) bool { return m.spans[i].End > value.Start })
-	return i < len(m.spans) && m.spans[i].contains(value)
+func (r *removal) covers(value Span) bool {
+	i := sort.Search(len(r.spans), func(i int) bool { return r.spans[i].End > value.Start })
+	return i < len(r.spans) && r.spans[i].contains(value)
 }
 
-func (m *removal) add(start, end int) {
-	if last := len(m.spans) - 1; last >= 0 && m.spans[last].End == start {
-		m.spans[last].End = end
+func (r *removal) add(start, end int) {
+	if last := len(r.spans) - 1; last >= 0 && r.spans[last].End == start {
+		r.spans[last].End = end
 	} else {
-		m.spans = append(m.spans, Span{start, end})
+		r.spans = append(r.spans, Span{start, end})
 	}
 }
 

@@ -25,7 +25,7 @@ import (
 type TTL struct{ Token, Allowed, Denied time.Duration }
 
 // maxCachedResults is the size of each cache. It limits the memory that unauthenticated clients can consume.
-const maxAnswers = 4096
+const maxCachedResults = 4096
 
 // Reviews sends TokenReviews and SubjectAccessReviews, and caches their results.
 type Reviews struct {
@@ -47,7 +47,7 @@ func NewReviews(config *rest.Config, httpClient *http.Client, ttl TTL) (*Reviews
 	}
 	return &Reviews{
 		tokens: authentication.TokenReviews(), permissions: authorization.SubjectAccessReviews(), ttl: ttl,
-		users: cache.NewLRUExpireCache(maxAnswers), decisions: cache.NewLRUExpireCache(maxAnswers),
+		users: cache.NewLRUExpireCache(maxCachedResults), decisions: cache.NewLRUExpireCache(maxCachedResults),
 	}, nil
 }
 
@@ -56,12 +56,12 @@ func (r *Reviews) authenticate(ctx context.Context, token string) (authenticatio
 	if status, ok := r.users.Get(key); ok {
 		return status.(authenticationv1.TokenReviewStatus), nil
 	}
-	answer, err := ask(ctx, r.tokens.Create, &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}})
+	result, err := createWithRetry(ctx, r.tokens.Create, &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}})
 	if err != nil {
 		return authenticationv1.TokenReviewStatus{}, fmt.Errorf("ask the API server for the user of a token: %w", err)
 	}
-	r.users.Add(key, answer.Status, r.ttl.Token)
-	return answer.Status, nil
+	r.users.Add(key, result.Status, r.ttl.Token)
+	return result.Status, nil
 }
 
 // About returns a SubjectAccessReview for a user. The caller adds the attributes to check.
@@ -85,23 +85,23 @@ func (r *Reviews) Allowed(ctx context.Context, review *authorizationv1.SubjectAc
 	if allowed, ok := r.decisions.Get(key); ok {
 		return allowed.(bool), nil
 	}
-	answer, err := ask(ctx, r.permissions.Create, review)
+	result, err := createWithRetry(ctx, r.permissions.Create, review)
 	if err != nil {
 		return false, fmt.Errorf("ask the API server for the permissions of %q: %w", review.Spec.User, err)
 	}
 	ttl := r.ttl.Denied
-	if answer.Status.Allowed {
+	if result.Status.Allowed {
 		ttl = r.ttl.Allowed
 	}
-	r.decisions.Add(key, answer.Status.Allowed, ttl)
-	return answer.Status.Allowed, nil
+	r.decisions.Add(key, result.Status.Allowed, ttl)
+	return result.Status.Allowed, nil
 }
 
 // createWithRetry creates a review and retries once on error, because client-go does not retry a POST after a broken
 // connection.
-func ask[T any](ctx context.Context, create func(context.Context, T, metav1.CreateOptions) (T, error), review T) (T, error) {
-	if answer, err := create(ctx, review, metav1.CreateOptions{}); err == nil {
-		return answer, nil
+func createWithRetry[T any](ctx context.Context, create func(context.Context, T, metav1.CreateOptions) (T, error), review T) (T, error) {
+	if result, err := create(ctx, review, metav1.CreateOptions{}); err == nil {
+		return result, nil
 	}
 	return create(ctx, review, metav1.CreateOptions{})
 }

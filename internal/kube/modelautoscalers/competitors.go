@@ -31,22 +31,22 @@ func (s Set) Competitor(ctx context.Context, from client.Reader, a *gangwayv1alp
 	if err != nil {
 		return "", err
 	}
-	var rivals []string
+	var competitors []string
 	for i := range hpas {
 		ref := hpas[i].Spec.ScaleTargetRef
-		rivals = append(rivals, fmt.Sprintf("HorizontalPodAutoscaler %q scales %s %q", hpas[i].Name, ref.Kind, ref.Name))
+		competitors = append(competitors, fmt.Sprintf("HorizontalPodAutoscaler %q scales %s %q", hpas[i].Name, ref.Kind, ref.Name))
 	}
 	for i := range s.Items {
 		other, ref := &s.Items[i], s.Items[i].Spec.ScaleTargetRef
 		if s.displaces(other, a) {
-			rivals = append(rivals, fmt.Sprintf("the older ModelAutoscaler %q scales %s %q", other.Name, ref.Kind, ref.Name))
+			competitors = append(competitors, fmt.Sprintf("the older ModelAutoscaler %q scales %s %q", other.Name, ref.Kind, ref.Name))
 		}
 	}
-	if len(rivals) == 0 {
+	if len(competitors) == 0 {
 		return "", nil
 	}
 	// A cache lists objects in random order, so pick the minimum to keep the message stable.
-	return slices.Min(rivals), nil
+	return slices.Min(competitors), nil
 }
 
 // hpasOf returns the HPAs that would react to the same load as an autoscaler of the subject.

@@ -40,12 +40,12 @@ type claimsOfNamespace struct {
 	namespace string
 }
 
-func (r claimsOfNamespace) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+func (n claimsOfNamespace) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	switch list.(type) {
 	case *resourcev1.ResourceClaimList, *resourcev1.ResourceClaimTemplateList:
-		opts = append(opts, client.InNamespace(r.namespace))
+		opts = append(opts, client.InNamespace(n.namespace))
 	}
-	return r.Reader.List(ctx, list, opts...)
+	return n.Reader.List(ctx, list, opts...)
 }
 
 // ClaimSpecs lists only the ResourceClaims and their templates, which is enough for DRA.Requests. It omits objects that

@@ -42,8 +42,8 @@ func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, er
 // ReadAt is like Read, but takes the current time from the caller. The time decides whether a quota still counts a
 // terminating Pod.
 func ReadAt(ctx context.Context, c client.Reader, namespace string, now time.Time) (Inventory, error) {
-	if sharer, is := c.(SharedReader); is {
-		return sharer.Inventory(ctx, namespace)
+	if shared, is := c.(SharedReader); is {
+		return shared.Inventory(ctx, namespace)
 	}
 	var in Inventory
 	var nodes corev1.NodeList

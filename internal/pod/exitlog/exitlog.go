@@ -89,7 +89,7 @@ var (
 
 	// rejectedRequest matches the access log line of a request with a 4xx status. An error right before that line
 	// failed only the request, not the container.
-	refusedRequest = regexp.MustCompile(` HTTP/[\d.]+" 4\d\d`)
+	rejectedRequest = regexp.MustCompile(` HTTP/[\d.]+" 4\d\d`)
 	// effect matches follow-on errors, which only say that something else has failed.
 	effect = regexp.MustCompile(strings.Join([]string{
 		`[Ss]ee (the )?(root cause|stack trace|error messages)`, `EngineDeadError`, `CancelledError`, `Application startup failed`, // vLLM
@@ -111,7 +111,7 @@ func scan(log string) findings {
 		switch text := errorIn(line, previous); {
 		case strings.TrimSpace(line) == "":
 			continue
-		case previous == f.cause && refusedRequest.MatchString(line):
+		case previous == f.cause && rejectedRequest.MatchString(line):
 			f.cause = ""
 		case harmlessLevel.MatchString(level):
 		case strings.HasPrefix(line, "Exception ignored"):

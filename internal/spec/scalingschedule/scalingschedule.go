@@ -42,7 +42,7 @@ type spans []span
 
 // activeAt returns the schedule with the highest minReplicas that is active at t, or nil if none is active. On a tie,
 // the first schedule wins.
-func (all spans) holding(t time.Time) (best *gangwayv1alpha1.ScheduleWindow) {
+func (all spans) activeAt(t time.Time) (best *gangwayv1alpha1.ScheduleWindow) {
 	for _, s := range all {
 		isOpen := !t.Before(s.from) && t.Before(s.to)
 		if isOpen && (best == nil || s.window.MinReplicas > best.MinReplicas) {
@@ -60,9 +60,9 @@ func (all spans) nextChange(now time.Time) time.Time {
 		edges = append(edges, s.from, s.to)
 	}
 	slices.SortStableFunc(edges, time.Time.Compare)
-	current, horizon := all.holding(now), now.AddDate(0, 0, horizonDays)
+	current, horizon := all.activeAt(now), now.AddDate(0, 0, horizonDays)
 	for _, t := range edges {
-		if t.After(now) && t.Before(horizon) && all.holding(t) != current {
+		if t.After(now) && t.Before(horizon) && all.activeAt(t) != current {
 			return t
 		}
 	}
@@ -71,7 +71,7 @@ func (all spans) nextChange(now time.Time) time.Time {
 
 func (all spans) status(now time.Time) gangwayv1alpha1.ScheduleStatus {
 	status := gangwayv1alpha1.ScheduleStatus{Message: "no schedule is active"}
-	if w := all.holding(now); w != nil {
+	if w := all.activeAt(now); w != nil {
 		status.Window, status.MinReplicas, status.Message = w.Name, w.MinReplicas, describe(w)
 	}
 	change := all.nextChange(now)
@@ -81,7 +81,7 @@ func (all spans) status(now time.Time) gangwayv1alpha1.ScheduleStatus {
 	}
 	status.NextChange = change.Format(time.RFC3339)
 	status.Message += fmt.Sprintf(" until %s %s", change.Format("Mon 2006-01-02 15:04"), change.Location())
-	if next := all.holding(change); next != nil {
+	if next := all.activeAt(change); next != nil {
 		status.Message += "; then " + describe(next)
 	}
 	return status

@@ -42,14 +42,14 @@ func (h *Hub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func (h *Hub) serve(w http.ResponseWriter, r *http.Request, asked request) {
 	fault := h.record(asked.call, asked.path)
-	if fault.replacesAnswer() {
-		fault.answer(w, r)
+	if fault.replacesResponse() {
+		fault.respond(w, r)
 		return
 	}
-	commit, files, refused := h.lookUp(asked)
+	commit, files, rejection := h.lookUp(asked)
 	switch {
-	case refused != nil:
-		refused.write(w)
+	case rejection != nil:
+		rejection.write(w)
 	case asked.call == Revision:
 		writeJSON(w, http.StatusOK, map[string]string{"id": asked.model, "sha": commit})
 	case asked.call == Tree:
@@ -62,18 +62,18 @@ func (h *Hub) serve(w http.ResponseWriter, r *http.Request, asked request) {
 
 // lookUp returns the commit that a request names and the commit's files, or the Hub's error if they do not exist or the
 // request's token has no access.
-func (h *Hub) lookUp(asked request) (commit string, files map[string]file, refused *refusal) {
+func (h *Hub) lookUp(asked request) (commit string, files map[string]file, rejection *apiError) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	m, isLoggedIn := h.models[asked.model], h.tokens[asked.token]
 	if m == nil || (m.isPrivate && asked.token != m.token) {
 		switch {
 		case isLoggedIn:
-			return "", nil, &refusal{http.StatusNotFound, "RepoNotFound", "Repository not found"}
+			return "", nil, &apiError{http.StatusNotFound, "RepoNotFound", "Repository not found"}
 		case asked.token != "":
-			return "", nil, &refusal{http.StatusUnauthorized, "", "Invalid credentials in Authorization header"}
+			return "", nil, &apiError{http.StatusUnauthorized, "", "Invalid credentials in Authorization header"}
 		default:
-			return "", nil, &refusal{http.StatusUnauthorized, "", "Invalid username or password."}
+			return "", nil, &apiError{http.StatusUnauthorized, "", "Invalid username or password."}
 		}
 	}
 	mayDownload := m.token == "" || asked.token == m.token
@@ -82,7 +82,7 @@ func (h *Hub) lookUp(asked request) (commit string, files map[string]file, refus
 		if isLoggedIn {
 			status = http.StatusForbidden
 		}
-		return "", nil, &refusal{status, "GatedRepo", "Access to model " + asked.model + " is restricted."}
+		return "", nil, &apiError{status, "GatedRepo", "Access to model " + asked.model + " is restricted."}
 	}
 	commit = asked.revision
 	if commit == "main" {
@@ -90,10 +90,10 @@ func (h *Hub) lookUp(asked request) (commit string, files map[string]file, refus
 	}
 	files = m.commits[commit]
 	if files == nil {
-		return "", nil, &refusal{http.StatusNotFound, "RevisionNotFound", "Invalid rev id: " + asked.revision}
+		return "", nil, &apiError{http.StatusNotFound, "RevisionNotFound", "Invalid rev id: " + asked.revision}
 	}
 	if _, exists := files[asked.path]; asked.call == Resolve && !exists {
-		return "", nil, &refusal{http.StatusNotFound, "EntryNotFound", "Entry not found"}
+		return "", nil, &apiError{http.StatusNotFound, "EntryNotFound", "Entry not found"}
 	}
 	return commit, files, nil
 }
@@ -131,17 +131,17 @@ func serveTree(w http.ResponseWriter, r *http.Request, files map[string]file) {
 
 // apiError is an error response in the format of the Hugging Face Hub. The message is also sent in a header, because
 // the response to a HEAD request has no body.
-type refusal struct {
+type apiError struct {
 	status        int
 	code, message string
 }
 
-func (r refusal) write(w http.ResponseWriter) {
-	if r.code != "" {
-		w.Header().Set("X-Error-Code", r.code)
+func (e apiError) write(w http.ResponseWriter) {
+	if e.code != "" {
+		w.Header().Set("X-Error-Code", e.code)
 	}
-	w.Header().Set("X-Error-Message", r.message)
-	writeJSON(w, r.status, map[string]string{"error": r.message})
+	w.Header().Set("X-Error-Message", e.message)
+	writeJSON(w, e.status, map[string]string{"error": e.message})
 }
 
 func writeJSON(w http.ResponseWriter, status int, body any) {

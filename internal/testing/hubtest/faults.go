@@ -69,7 +69,7 @@ func (h *Hub) StallDownloads() (release func()) {
 func (h *Hub) StalledDownloads() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.held
+	return h.stalled
 }
 
 func (h *Hub) waitForRelease(ctx context.Context) {
@@ -79,14 +79,14 @@ func (h *Hub) waitForRelease(ctx context.Context) {
 	if released == nil {
 		return
 	}
-	h.held++
+	h.stalled++
 	h.mu.Unlock()
 	select {
 	case <-released:
 	case <-ctx.Done():
 	}
 	h.mu.Lock()
-	h.held--
+	h.stalled--
 }
 
 // record counts a call and returns the fault to inject, or the zero Fault if none applies.
@@ -106,9 +106,9 @@ func (h *Hub) record(call Call, path string) Fault {
 	return Fault{}
 }
 
-func (f Fault) replacesAnswer() bool { return f.Hang || f.Status != 0 }
+func (f Fault) replacesResponse() bool { return f.Hang || f.Status != 0 }
 
-func (f Fault) answer(w http.ResponseWriter, r *http.Request) {
+func (f Fault) respond(w http.ResponseWriter, r *http.Request) {
 	if f.Hang {
 		<-r.Context().Done()
 		return
@@ -117,5 +117,5 @@ func (f Fault) answer(w http.ResponseWriter, r *http.Request) {
 	if f.RetryAfter > 0 {
 		w.Header().Set("Retry-After", strconv.Itoa(f.RetryAfter))
 	}
-	refusal{status: f.Status, message: cmp.Or(f.Message, http.StatusText(f.Status))}.write(w)
+	apiError{status: f.Status, message: cmp.Or(f.Message, http.StatusText(f.Status))}.write(w)
 }

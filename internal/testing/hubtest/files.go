@@ -69,8 +69,8 @@ func (h *Hub) serveStorage(w http.ResponseWriter, r *http.Request) {
 	fault := h.record(Storage, name)
 	f, exists := h.findWeights(name, path.Base(r.URL.Path))
 	switch {
-	case fault.replacesAnswer():
-		fault.answer(w, r)
+	case fault.replacesResponse():
+		fault.respond(w, r)
 	case r.Header.Get("Authorization") != "":
 		http.Error(w, "a signed URL allows no other credentials", http.StatusBadRequest)
 	case !exists || r.URL.Query().Get("signature") != Signature:

@@ -32,7 +32,7 @@ type Hub struct {
 	tokens    map[string]bool
 	faults    []*Fault
 	released  chan struct{} // Not nil after StallDownloads.
-	held      int
+	stalled   int
 	calls     map[Call]int
 	downloads map[string]int
 }

@@ -33,9 +33,9 @@ type Kubelet struct {
 	ns     string
 	now    func() time.Time
 
-	mu   sync.Mutex
-	held map[string]bool
-	full bool
+	mu           sync.Mutex
+	keptPrefixes map[string]bool
+	full         bool
 }
 
 // StartKubelet runs a Kubelet for the namespace ns until the test ends. It calls now for the timestamps in Pod
@@ -51,7 +51,7 @@ func StartKubelet(t testing.TB, server *APIServer, ns string, now func() time.Ti
 	if err := c.Status().Update(context.Background(), node); err != nil {
 		t.Fatal(err)
 	}
-	k := &Kubelet{t: t, client: c, ns: ns, Node: node.Name, now: now, held: map[string]bool{}}
+	k := &Kubelet{t: t, client: c, ns: ns, Node: node.Name, now: now, keptPrefixes: map[string]bool{}}
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {
@@ -83,7 +83,7 @@ func (k *Kubelet) run(ctx context.Context) {
 func (k *Kubelet) sync(ctx context.Context, pod *corev1.Pod) error {
 	switch {
 	case pod.DeletionTimestamp != nil:
-		if k.holds(pod.Name) {
+		if k.keepsTerminating(pod.Name) {
 			return nil
 		}
 		return k.client.Delete(ctx, pod, client.GracePeriodSeconds(0), client.Preconditions{UID: &pod.UID})
@@ -225,14 +225,14 @@ func (k *Kubelet) Fail(name string) {
 func (k *Kubelet) KeepTerminating(prefix string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.held[prefix] = true
+	k.keptPrefixes[prefix] = true
 }
 
 // FinishTerminating undoes KeepTerminating for prefix, and removes the terminating Pods that it kept.
 func (k *Kubelet) FinishTerminating(prefix string) {
 	k.t.Helper()
 	k.mu.Lock()
-	delete(k.held, prefix)
+	delete(k.keptPrefixes, prefix)
 	k.mu.Unlock()
 	var pods corev1.PodList
 	if err := k.client.List(context.Background(), &pods, client.InNamespace(k.ns)); err != nil {
@@ -261,10 +261,10 @@ func (k *Kubelet) isFull() bool {
 	return k.full
 }
 
-func (k *Kubelet) holds(name string) bool {
+func (k *Kubelet) keepsTerminating(name string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	for prefix := range k.held {
+	for prefix := range k.keptPrefixes {
 		if strings.HasPrefix(name, prefix) {
 			return true
 		}

@@ -18,13 +18,13 @@ import (
 // for metrics and chat completions.
 func New(model string) *http.ServeMux {
 	mux := http.NewServeMux()
-	for pattern, answer := range map[string]string{
+	for pattern, response := range map[string]string{
 		"GET /{$}":       "{}",
 		"GET /health":    "{}",
 		"GET /version":   `{"version":"0.36.0"}`,
 		"GET /v1/models": fmt.Sprintf(`{"object":"list","data":[{"id":%q,"object":"model","owned_by":"vllm"}]}`, model),
 	} {
-		mux.HandleFunc(pattern, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) })
+		mux.HandleFunc(pattern, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, response) })
 	}
 	mux.HandleFunc("POST /v1/chat/completions/render", tokenize)
 	return mux
@@ -44,10 +44,10 @@ func tokenize(w http.ResponseWriter, r *http.Request) {
 	_, _ = body.ReadFrom(r.Body) // The client notices if its request was cut off.
 	_, text, _ := bytes.Cut(body.Bytes(), []byte(`"messages":[`))
 	text, _, _ = bytes.Cut(text, []byte("]"))
-	answer := append(make([]byte, 0, len(text)/8), `{"token_ids":[1`...)
+	response := append(make([]byte, 0, len(text)/8), `{"token_ids":[1`...)
 	for token := range slices.Chunk(text, tokenBytes) {
-		answer = strconv.AppendUint(append(answer, ','), xxhash.Sum64(token)%vocabulary, 10)
+		response = strconv.AppendUint(append(response, ','), xxhash.Sum64(token)%vocabulary, 10)
 	}
 	w.Header().Set("Content-Type", "application/json")
-	_, _ = w.Write(append(answer, "]}"...))
+	_, _ = w.Write(append(response, "]}"...))
 }

@@ -45,88 +45,88 @@ const (
 
 // code copies a function body and adds fuel and stack accounting to it. Each call of the function, and each iteration
 // of its loops, costs as much fuel as if the whole body ran.
-func (w *rewriter) code() {
-	body := w.take(w.takeNumber())
-	rest, before := w.in, w.out
-	w.in, w.out = body, make([]byte, 0, 2*len(body))
+func (r *rewriter) code() {
+	body := r.take(r.takeNumber())
+	rest, before := r.in, r.out
+	r.in, r.out = body, make([]byte, 0, 2*len(body))
 	var locals uint64
-	w.vector(func() {
-		locals += uint64(w.number())
-		w.valueType()
+	r.vector(func() {
+		locals += uint64(r.number())
+		r.valueType()
 	})
-	if w.locals += locals; locals > maxLocals || w.locals > maxTotalLocals {
-		w.fail("it has more than %d locals in a function, or more than %d in all", maxLocals, maxTotalLocals)
+	if r.locals += locals; locals > maxLocals || r.locals > maxTotalLocals {
+		r.fail("it has more than %d locals in a function, or more than %d in all", maxLocals, maxTotalLocals)
 	}
-	cost := func() { w.push(1 + uint32(len(body)/BytesPerFuel)) }
+	cost := func() { r.push(1 + uint32(len(body)/BytesPerFuel)) }
 	frame := 64 + 16*uint32(locals) + uint32(len(body)/16)
-	w.spend(cost)
-	for len(w.in) > 0 {
-		switch w.in[0] {
+	r.spend(cost)
+	for len(r.in) > 0 {
+		switch r.in[0] {
 		case opLoop:
-			w.instruction()
-			w.spend(cost)
+			r.instruction()
+			r.spend(cost)
 		case opCall, opCallIndirect:
-			w.changeStack(opAdd, frame)
-			w.instruction()
-			w.changeStack(opSubtract, frame)
+			r.changeStack(opAdd, frame)
+			r.instruction()
+			r.changeStack(opSubtract, frame)
 		default:
-			w.instruction()
+			r.instruction()
 		}
 	}
-	body, w.in, w.out = w.out, rest, before
-	w.emitNumber(uint32(len(body)))
-	w.emit(body...)
+	body, r.in, r.out = r.out, rest, before
+	r.emitNumber(uint32(len(body)))
+	r.emit(body...)
 }
 
 // constant copies a constant expression.
-func (w *rewriter) constant() {
-	for len(w.in) > 0 && w.in[0] != opEnd {
-		w.instruction()
+func (r *rewriter) constant() {
+	for len(r.in) > 0 && r.in[0] != opEnd {
+		r.instruction()
 	}
-	w.byte()
+	r.byte()
 }
 
-func (w *rewriter) instruction() {
-	if w.in[0] == opBulk {
-		w.bulk()
+func (r *rewriter) instruction() {
+	if r.in[0] == opBulk {
+		r.bulk()
 		return
 	}
-	switch op := w.byte(); {
+	switch op := r.byte(); {
 	case op == opBlock, op == opLoop, op == opIf:
-		if len(w.in) > 0 && w.in[0] < 0x80 {
-			w.valueType()
-		} else if w.skipNumber(); w.out[len(w.out)-1]&0x40 != 0 {
-			w.fail("it has a block with an invalid type")
+		if len(r.in) > 0 && r.in[0] < 0x80 {
+			r.valueType()
+		} else if r.skipNumber(); r.out[len(r.out)-1]&0x40 != 0 {
+			r.fail("it has a block with an invalid type")
 		}
 	case op == opCall, op == opRefFunc:
-		w.function()
+		r.function()
 	case op == opGlobalGet, op == opGlobalSet:
-		if index := w.number(); index >= w.globals {
-			w.fail("it uses the global %d, which does not exist", index)
+		if index := r.number(); index >= r.globals {
+			r.fail("it uses the global %d, which does not exist", index)
 		}
 	case op == opBrTable:
-		w.vector(w.skipNumber)
-		w.skipNumber()
+		r.vector(r.skipNumber)
+		r.skipNumber()
 	case op == opTypedSelect:
-		w.vector(w.valueType)
+		r.vector(r.valueType)
 	case op == opRefNull:
-		w.valueType()
+		r.valueType()
 	case op == opConstF32:
-		w.copy(4)
+		r.copy(4)
 	case op == opConstF64:
-		w.copy(8)
+		r.copy(8)
 	case op == opVector:
-		w.vectorInstruction()
+		r.vectorInstruction()
 	case op == opCallIndirect, 0x28 <= op && op <= 0x3e: // Loads and stores.
-		w.number()
-		w.number()
+		r.number()
+		r.number()
 	case op == 0x0c, op == 0x0d, 0x20 <= op && op <= 0x26, op == 0x3f, op == 0x40: // Branches, locals, table access, and the memory size.
-		w.number()
+		r.number()
 	case op == opConst, op == opConst+1:
-		w.skipNumber()
+		r.skipNumber()
 	case op <= 0x05, op == opEnd, op == 0x0f, op == 0x1a, op == 0x1b, 0x45 <= op && op <= 0xc4, op == 0xd1: // No operands.
 	default:
-		w.fail("it has the instruction %#x, which is not in WebAssembly 2.0", op)
+		r.fail("it has the instruction %#x, which is not in WebAssembly 2.0", op)
 	}
 }
 
@@ -141,70 +141,70 @@ var bulkInstructions = [...]struct {
 	15: {1, true}, 16: {1, false}, 17: {1, true}, // table.grow, table.size, table.fill
 }
 
-func (w *rewriter) bulk() {
-	w.take(1)
-	op := w.takeNumber()
+func (r *rewriter) bulk() {
+	r.take(1)
+	op := r.takeNumber()
 	if op >= uint32(len(bulkInstructions)) {
-		w.fail("it has the instruction %#x %d, which is not in WebAssembly 2.0", opBulk, op)
+		r.fail("it has the instruction %#x %d, which is not in WebAssembly 2.0", opBulk, op)
 		return
 	}
 	if bulkInstructions[op].sized {
-		w.op(opGlobalSet, w.globals+globalLength)
-		w.spend(func() {
-			w.op(opGlobalGet, w.globals+globalLength)
-			w.push(BytesPerFuel)
-			w.emit(opDivide)
+		r.op(opGlobalSet, r.globals+globalLength)
+		r.spend(func() {
+			r.op(opGlobalGet, r.globals+globalLength)
+			r.push(BytesPerFuel)
+			r.emit(opDivide)
 		})
-		w.op(opGlobalGet, w.globals+globalLength)
+		r.op(opGlobalGet, r.globals+globalLength)
 	}
-	w.op(opBulk, op)
+	r.op(opBulk, op)
 	for range bulkInstructions[op].operands {
-		w.number()
+		r.number()
 	}
 }
 
-func (w *rewriter) vectorInstruction() {
-	op := w.number()
+func (r *rewriter) vectorInstruction() {
+	op := r.number()
 	if op <= 11 || 84 <= op && op <= 93 { // Loads and stores.
-		w.number()
-		w.number()
+		r.number()
+		r.number()
 	}
 	switch {
 	case op == 12, op == 13: // A vector constant, or the lane indexes of a shuffle.
-		w.copy(16)
+		r.copy(16)
 	case 21 <= op && op <= 34, 84 <= op && op <= 91: // A lane index.
-		w.byte()
+		r.byte()
 	case op > 0xff:
-		w.fail("it has the instruction %#x %d, which is not in WebAssembly 2.0", opVector, op)
+		r.fail("it has the instruction %#x %d, which is not in WebAssembly 2.0", opVector, op)
 	}
 }
 
 // spend emits the instructions that charge fuel: fuel -= amount; if fuel < 0 { fuel = refuel(stack) }.
-func (w *rewriter) spend(amount func()) {
-	fuel := w.globals + globalFuel
-	w.op(opGlobalGet, fuel)
+func (r *rewriter) spend(amount func()) {
+	fuel := r.globals + globalFuel
+	r.op(opGlobalGet, fuel)
 	amount()
-	w.emit(opSubtract)
-	w.op(opGlobalSet, fuel)
-	w.op(opGlobalGet, fuel)
-	w.emit(opConst, 0, opLessThan, opIf, typeEmpty)
-	w.op(opGlobalGet, w.globals+globalStack)
-	w.op(opCall, w.imports)
-	w.op(opGlobalSet, fuel)
-	w.emit(opEnd)
+	r.emit(opSubtract)
+	r.op(opGlobalSet, fuel)
+	r.op(opGlobalGet, fuel)
+	r.emit(opConst, 0, opLessThan, opIf, typeEmpty)
+	r.op(opGlobalGet, r.globals+globalStack)
+	r.op(opCall, r.imports)
+	r.op(opGlobalSet, fuel)
+	r.emit(opEnd)
 }
 
-func (w *rewriter) changeStack(op byte, frame uint32) {
-	w.op(opGlobalGet, w.globals+globalStack)
-	w.push(frame)
-	w.emit(op)
-	w.op(opGlobalSet, w.globals+globalStack)
+func (r *rewriter) changeStack(op byte, frame uint32) {
+	r.op(opGlobalGet, r.globals+globalStack)
+	r.push(frame)
+	r.emit(op)
+	r.op(opGlobalSet, r.globals+globalStack)
 }
 
 // push emits an i32.const instruction for a positive value. The operand is encoded as signed LEB128.
-func (w *rewriter) push(v uint32) {
-	for w.emit(opConst); v >= 0x40; v >>= 7 {
-		w.emit(byte(v) | 0x80)
+func (r *rewriter) push(v uint32) {
+	for r.emit(opConst); v >= 0x40; v >>= 7 {
+		r.emit(byte(v) | 0x80)
 	}
-	w.emit(byte(v))
+	r.emit(byte(v))
 }

@@ -127,137 +127,137 @@ func Rewrite(module []byte) (Metered, error) {
 
 func globalName(index uint32) string { return Module + ".global." + strconv.Itoa(int(index)) }
 
-func (w *rewriter) typeSection() {
-	w.types = w.extend(1, func() {
-		if w.byte() != typeFunction {
-			w.fail("it has a type that is not in WebAssembly 2.0")
+func (r *rewriter) typeSection() {
+	r.types = r.extend(1, func() {
+		if r.byte() != typeFunction {
+			r.fail("it has a type that is not in WebAssembly 2.0")
 		}
-		w.vector(w.valueType)
-		w.vector(w.valueType)
+		r.vector(r.valueType)
+		r.vector(r.valueType)
 	})
-	w.emit(typeFunction, 1, typeI32, 1, typeI32)
+	r.emit(typeFunction, 1, typeI32, 1, typeI32)
 }
 
-func (w *rewriter) importSection() {
-	w.imports = w.extend(1, func() {
-		module, name := w.bytes(), w.bytes()
-		if w.byte() != 0 || string(module) == Module {
-			w.fail("it imports %.64q from %.64q, which is not a function of the ABI", name, module)
+func (r *rewriter) importSection() {
+	r.imports = r.extend(1, func() {
+		module, name := r.bytes(), r.bytes()
+		if r.byte() != 0 || string(module) == Module {
+			r.fail("it imports %.64q from %.64q, which is not a function of the ABI", name, module)
 		}
-		w.skipNumber()
+		r.skipNumber()
 	})
 	for _, name := range []string{Module, Refuel} {
-		w.emitName(name)
+		r.emitName(name)
 	}
-	w.op(0, w.types)
+	r.op(0, r.types)
 }
 
 // tableSection copies the table section, and gives each table a maximum size of at most maxTableSize.
-func (w *rewriter) tableSection() {
-	tables := w.extend(0, func() {
-		if t := w.byte(); t != typeFuncRef && t != typeExternRef {
-			w.fail("it has a table of the type %#x, which is not in WebAssembly 2.0", t)
+func (r *rewriter) tableSection() {
+	tables := r.extend(0, func() {
+		if t := r.byte(); t != typeFuncRef && t != typeExternRef {
+			r.fail("it has a table of the type %#x, which is not in WebAssembly 2.0", t)
 		}
-		bounded, size, limit := w.take(1)[0] == 1, w.takeNumber(), uint32(maxTableSize)
+		bounded, size, limit := r.take(1)[0] == 1, r.takeNumber(), uint32(maxTableSize)
 		if bounded {
-			limit = min(limit, w.takeNumber())
+			limit = min(limit, r.takeNumber())
 		}
 		if size > limit {
-			w.fail("it has a table of %d elements, and the limit is %d", size, limit)
+			r.fail("it has a table of %d elements, and the limit is %d", size, limit)
 		}
-		w.op(1, size)
-		w.emitNumber(limit)
+		r.op(1, size)
+		r.emitNumber(limit)
 	})
 	if tables > maxTables {
-		w.fail("it has %d tables, and the limit is %d", tables, maxTables)
+		r.fail("it has %d tables, and the limit is %d", tables, maxTables)
 	}
 }
 
-func (w *rewriter) memory() {
-	bounded := w.byte()&1 != 0
-	if w.pages = w.number(); bounded {
-		w.skipNumber()
+func (r *rewriter) memory() {
+	bounded := r.byte()&1 != 0
+	if r.pages = r.number(); bounded {
+		r.skipNumber()
 	}
 }
 
-func (w *rewriter) globalSection() {
+func (r *rewriter) globalSection() {
 	var index uint32
-	w.globals = w.extend(addedGlobals, func() {
-		isNumber := len(w.in) > 0 && w.in[0] >= typeF64
-		if w.valueType(); w.byte() == 1 && isNumber {
-			w.variables = append(w.variables, index)
+	r.globals = r.extend(addedGlobals, func() {
+		isNumber := len(r.in) > 0 && r.in[0] >= typeF64
+		if r.valueType(); r.byte() == 1 && isNumber {
+			r.variables = append(r.variables, index)
 		}
-		w.constant()
+		r.constant()
 		index++
 	})
 	for i := range uint32(addedGlobals) {
-		w.emit(typeI32, 1, opConst, 0, opEnd)
-		w.variables = append(w.variables, w.globals+i)
+		r.emit(typeI32, 1, opConst, 0, opEnd)
+		r.variables = append(r.variables, r.globals+i)
 	}
 }
 
-func (w *rewriter) exportSection() {
+func (r *rewriter) exportSection() {
 	const global = 3
-	w.extend(uint32(len(w.variables)), w.export)
-	for _, index := range w.variables {
-		w.emitName(globalName(index))
-		w.op(global, index)
+	r.extend(uint32(len(r.variables)), r.export)
+	for _, index := range r.variables {
+		r.emitName(globalName(index))
+		r.op(global, index)
 	}
 }
 
-func (w *rewriter) export() {
-	if w.bytes(); w.byte() == 0 {
-		w.function()
+func (r *rewriter) export() {
+	if r.bytes(); r.byte() == 0 {
+		r.function()
 	} else {
-		w.skipNumber()
+		r.skipNumber()
 	}
 }
 
-func (w *rewriter) element() {
+func (r *rewriter) element() {
 	const inactive, hasTable, expressions = 1, 2, 4
-	flags := w.number()
+	flags := r.number()
 	if flags&inactive == 0 {
 		if flags&hasTable != 0 {
-			w.skipNumber()
+			r.skipNumber()
 		}
-		w.constant()
+		r.constant()
 	}
 	if flags&(inactive|hasTable) != 0 {
-		w.valueType()
+		r.valueType()
 	}
 	if flags&expressions != 0 {
-		w.vector(w.constant)
+		r.vector(r.constant)
 	} else {
-		w.vector(w.function)
+		r.vector(r.function)
 	}
 }
 
-func (w *rewriter) data() {
+func (r *rewriter) data() {
 	const passive, hasMemory = 1, 2
-	kind := w.number()
+	kind := r.number()
 	if kind == hasMemory {
-		w.skipNumber()
+		r.skipNumber()
 	}
 	if kind != passive {
-		w.constant()
+		r.constant()
 	}
-	w.bytes()
+	r.bytes()
 }
 
 // function copies a function index. The indexes of the module's own functions are incremented, because the added import
 // precedes them.
-func (w *rewriter) function() {
-	index := uint64(w.takeNumber())
-	if index >= uint64(w.imports) {
+func (r *rewriter) function() {
+	index := uint64(r.takeNumber())
+	if index >= uint64(r.imports) {
 		index++
 	}
-	w.out = binary.AppendUvarint(w.out, index)
+	r.out = binary.AppendUvarint(r.out, index)
 }
 
 // valueType copies a single-byte value type. It rejects the multi-byte types of later WebAssembly versions, because the
 // runtime would then decode different instructions than the rewriter does.
-func (w *rewriter) valueType() {
-	if t := w.byte(); t == typeRef || t == typeRefNull || t >= 0x80 {
-		w.fail("it has the type %#x, which is not in WebAssembly 2.0", t)
+func (r *rewriter) valueType() {
+	if t := r.byte(); t == typeRef || t == typeRefNull || t >= 0x80 {
+		r.fail("it has the type %#x, which is not in WebAssembly 2.0", t)
 	}
 }

@@ -21,11 +21,11 @@ import (
 var (
 	// standardCAPaths matches the paths where libraries look for CA certificates by default. standardTokenPath matches
 	// the default location of the Hugging Face token.
-	usualAuthorities = regexp.MustCompile(`^/(etc/ssl|etc/pki|usr/lib/ssl)(/|$)|/certifi(/|$)`)
-	usualToken       = regexp.MustCompile(`/\.cache/huggingface(/token)?$`)
+	standardCAPaths   = regexp.MustCompile(`^/(etc/ssl|etc/pki|usr/lib/ssl)(/|$)|/certifi(/|$)`)
+	standardTokenPath = regexp.MustCompile(`/\.cache/huggingface(/token)?$`)
 	// likelyCAPaths matches the paths at which users commonly mount CA certificates.
-	likelyAuthorities = regexp.MustCompile(`(?i)cert|ssl|tls|pki|trust|authorit|\bca\b|\.(pem|crt)$`)
-	driverOfSecrets   = regexp.MustCompile(`secret|cert|vault`)
+	likelyCAPaths   = regexp.MustCompile(`(?i)cert|ssl|tls|pki|trust|authorit|\bca\b|\.(pem|crt)$`)
+	driverOfSecrets = regexp.MustCompile(`secret|cert|vault`)
 )
 
 // AddHubAccess gives the download container c the files and the token that the engine uses to reach the Hugging Face
@@ -37,7 +37,7 @@ func AddHubAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
 	}
 	server := engine.Read(pod).Container().DeepCopy()
 	for _, mount := range server.VolumeMounts {
-		if v := volumeOf(pod, mount); v != nil && mayHaveAccess(v, mount, server, secretName != "") {
+		if v := volumeOf(pod, mount); v != nil && mayContainHubFiles(v, mount, server, secretName != "") {
 			addMount(c, mount, server)
 		}
 	}
@@ -45,7 +45,7 @@ func AddHubAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
 		preferSecret(c, server, secretName)
 	}
 	if isInitContainer := c == Of(pod); isInitContainer {
-		followWriters(pod, server)
+		runAfterWriters(pod, server)
 	}
 }
 
@@ -63,7 +63,7 @@ func preferSecret(c, server *corev1.Container, secretName string) {
 // mayContainHubFiles reports whether one of the engine's mounts may contain CA certificates or a Hugging Face token.
 // The weaker the evidence, the fewer volume types qualify, because mounting a PersistentVolumeClaim or a hostPath can
 // keep a Job from starting.
-func mayHaveAccess(v *corev1.Volume, mount corev1.VolumeMount, server *corev1.Container, hasSecret bool) bool {
+func mayContainHubFiles(v *corev1.Volume, mount corev1.VolumeMount, server *corev1.Container, hasSecret bool) bool {
 	hasHiddenVariables := len(server.EnvFrom) > 0 || slices.ContainsFunc(server.Env, func(v corev1.EnvVar) bool {
 		return (namesFile(v.Name) || v.Name == "HF_HOME") && (v.ValueFrom != nil || strings.Contains(v.Value, "$("))
 	})
@@ -71,7 +71,7 @@ func mayHaveAccess(v *corev1.Volume, mount corev1.VolumeMount, server *corev1.Co
 	case hasKnownFile(mount, server):
 		isEmptyAtFirst := v.EmptyDir != nil || v.Ephemeral != nil
 		return !isEmptyAtFirst
-	case (hasHiddenVariables || hasSecret) && likelyAuthorities.MatchString(mount.MountPath):
+	case (hasHiddenVariables || hasSecret) && likelyCAPaths.MatchString(mount.MountPath):
 		return hasOnlySettings(v) || v.HostPath != nil
 	}
 	return (hasHiddenVariables || isHomeOfToken(mount, server)) && hasOnlySettings(v)
@@ -86,12 +86,12 @@ func hasKnownFile(mount corev1.VolumeMount, server *corev1.Container) bool {
 			return path.IsAbs(named) && (isWithin(named, mount.MountPath) || isWithin(mount.MountPath, named))
 		})
 	}
-	return usualAuthorities.MatchString(mount.MountPath) || slices.ContainsFunc(server.Env, isNamed)
+	return standardCAPaths.MatchString(mount.MountPath) || slices.ContainsFunc(server.Env, isNamed)
 }
 
 func isHomeOfToken(mount corev1.VolumeMount, server *corev1.Container) bool {
 	isHome := func(v corev1.EnvVar) bool { return v.Name == "HF_HOME" && isWithin(v.Value+"/token", mount.MountPath) }
-	return usualToken.MatchString(path.Clean(mount.MountPath)) || slices.ContainsFunc(server.Env, isHome)
+	return standardTokenPath.MatchString(path.Clean(mount.MountPath)) || slices.ContainsFunc(server.Env, isHome)
 }
 
 // hasOnlySettings reports whether a volume is of a type that contains only configuration or secrets. Such a volume is
@@ -107,7 +107,7 @@ func hasOnlySettings(v *corev1.Volume) bool {
 // runAfterWriters handles CA certificates or a token that the user's init containers write to an emptyDir. It mounts
 // that volume in the download container, and moves the download after those init containers, unless one of them needs
 // the weights.
-func followWriters(pod *corev1.PodSpec, server *corev1.Container) {
+func runAfterWriters(pod *corev1.PodSpec, server *corev1.Container) {
 	for _, mount := range server.VolumeMounts {
 		if v := volumeOf(pod, mount); v == nil || v.EmptyDir == nil || !hasKnownFile(mount, server) {
 			continue

@@ -40,7 +40,7 @@ func AdditionalFolder(model, commit string) string {
 
 // addHubCache adds a Hugging Face cache volume to the Pod, and the init container that fills it with links. That
 // container runs last, because the download may have to run after the user's init containers.
-func giveHubCache(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
+func addHubCache(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 	linker := ContainerBefore(engine.Read(pod).Container(), LinksContainer)
 	if !engine.IsOfficialImage(linker.Image) {
 		useImageOfDownload(&linker, pod, files, engineImage)

@@ -38,9 +38,9 @@ func IsAdded(c corev1.Container) bool {
 // version in pod, and returns the last error.
 func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 	err := create(pod)
-	for isRefusal(err) && slices.ContainsFunc(pod.Spec.InitContainers, IsAdded) {
+	for isRejection(err) && slices.ContainsFunc(pod.Spec.InitContainers, IsAdded) {
 		next := pod.DeepCopy()
-		if !concede(&next.Spec, err.Error()) {
+		if !adjustResources(&next.Spec, err.Error()) {
 			break
 		}
 		nextErr := create(next)
@@ -49,7 +49,7 @@ func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 		}
 		*pod, err = *next, nextErr
 	}
-	if err != nil && lacksRoomForFiles(&pod.Spec, err.Error()) {
+	if err != nil && lacksSpaceForFiles(&pod.Spec, err.Error()) {
 		return fmt.Errorf("%w; each Pod downloads the weights to its ephemeral storage: raise the limit, or set weights.claimName", err)
 	}
 	return err
@@ -57,19 +57,19 @@ func UntilAdmitted(pod *corev1.Pod, create func(*corev1.Pod) error) error {
 
 // adjustResources changes the ephemeral storage or the devices of Gangway's init containers to address the API server's
 // rejection message. It returns false if there is nothing left to adjust.
-func concede(pod *corev1.PodSpec, refusal string) (hasChanged bool) {
+func adjustResources(pod *corev1.PodSpec, rejection string) (hasChanged bool) {
 	server := engine.Read(pod).Container()
 	for i := range pod.InitContainers {
 		c := &pod.InitContainers[i]
 		if !IsAdded(*c) {
 			continue
 		}
-		if strings.Contains(refusal, string(storage)) {
-			hasChanged = concedeStorage(c, pod, server, refusal) || hasChanged
+		if strings.Contains(rejection, string(storage)) {
+			hasChanged = adjustStorage(c, pod, server, rejection) || hasChanged
 		}
 		for name := range server.Resources.Limits {
-			if isDevice(name) && (strings.Contains(refusal, string(name)) || strings.Contains(refusal, requestWithoutLimit)) {
-				hasChanged = concedeDevice(c, server, name, refusal) || hasChanged
+			if isDevice(name) && (strings.Contains(rejection, string(name)) || strings.Contains(rejection, requestWithoutLimit)) {
+				hasChanged = adjustDeviceLimit(c, server, name, rejection) || hasChanged
 			}
 		}
 	}
@@ -79,12 +79,12 @@ func concede(pod *corev1.PodSpec, refusal string) (hasChanged bool) {
 // adjustDeviceLimit changes an init container's limit for a device, and reports whether it did. It first tries 0,
 // because a LimitRange assigns its maximum to a container without a limit. If a minimum or a ratio rules out 0, it uses
 // the engine's limit. The engine later reuses these devices.
-func concedeDevice(c, server *corev1.Container, name corev1.ResourceName, refusal string) bool {
+func adjustDeviceLimit(c, server *corev1.Container, name corev1.ResourceName, rejection string) bool {
 	own, isStated := c.Resources.Limits[name]
 	switch {
 	case !isStated:
 		c.Resources.Limits = with(c.Resources.Limits, name, resource.MustParse("0"))
-	case own.IsZero() && !own.Equal(server.Resources.Limits[name]) && !capacity.IsQuotaRefusal(refusal):
+	case own.IsZero() && !own.Equal(server.Resources.Limits[name]) && !capacity.IsQuotaRefusal(rejection):
 		c.Resources.Limits[name] = server.Resources.Limits[name]
 	default:
 		return false
@@ -92,19 +92,19 @@ func concedeDevice(c, server *corev1.Container, name corev1.ResourceName, refusa
 	return true
 }
 
-func concedeStorage(c *corev1.Container, pod *corev1.PodSpec, server *corev1.Container, refusal string) bool {
-	request, asksForRoom := c.Resources.Requests[storage]
+func adjustStorage(c *corev1.Container, pod *corev1.PodSpec, server *corev1.Container, rejection string) bool {
+	request, requestsSpace := c.Resources.Requests[storage]
 	limit, isLimited := c.Resources.Limits[storage]
 	switch {
-	case !asksForRoom && !isLimited:
+	case !requestsSpace && !isLimited:
 		return copyStorage(c, server)
 	case !isLimited:
-		return raiseDefaultLimit(c, len(pod.Containers), refusal)
+		return raiseDefaultLimit(c, len(pod.Containers), rejection)
 	}
 	// Adding space for the weights has raised the limit above a LimitRange's maximum. The files may still fit within
 	// the engine's own limit.
 	ofEngine, files := server.Resources.Limits[storage], request.Value()-storageOfOthers(pod).request
-	if limit.Cmp(ofEngine) <= 0 || files >= ofEngine.Value() || !strings.Contains(refusal, "maximum") {
+	if limit.Cmp(ofEngine) <= 0 || files >= ofEngine.Value() || !strings.Contains(rejection, "maximum") {
 		return false
 	}
 	c.Resources.Limits[storage] = ofEngine
@@ -130,8 +130,8 @@ func copyStorage(c, server *corev1.Container) bool {
 // raiseDefaultLimit gives the download container an ephemeral storage limit that covers the weights plus the
 // LimitRange's default limit for each container. It takes that default from the rejection message, and reports whether
 // it set a limit.
-func raiseDefaultLimit(c *corev1.Container, containers int, refusal string) bool {
-	match := defaultStorageLimit.FindStringSubmatch(refusal)
+func raiseDefaultLimit(c *corev1.Container, containers int, rejection string) bool {
+	match := defaultStorageLimit.FindStringSubmatch(rejection)
 	if match == nil || c.Name != Container {
 		return false
 	}
@@ -154,8 +154,8 @@ func RemoveConcessions(pod *corev1.PodSpec) {
 	}
 }
 
-func lacksRoomForFiles(pod *corev1.PodSpec, refusal string) bool {
+func lacksSpaceForFiles(pod *corev1.PodSpec, rejection string) bool {
 	fetch := Of(pod)
-	asksForRoom := fetch != nil && fetch.Resources.Requests.StorageEphemeral().Value() > storageOfOthers(pod).request
-	return asksForRoom && strings.Contains(refusal, string(storage))
+	requestsSpace := fetch != nil && fetch.Resources.Requests.StorageEphemeral().Value() > storageOfOthers(pod).request
+	return requestsSpace && strings.Contains(rejection, string(storage))
 }

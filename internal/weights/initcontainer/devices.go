@@ -28,7 +28,7 @@ func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun
 	switch {
 	case err == nil:
 		given = devicesOf(ownContainers(admitted))
-	case isRefusal(err):
+	case isRejection(err):
 		given = engineDevices
 	}
 	zeros := map[corev1.ResourceName][]*corev1.Container{}
@@ -51,7 +51,7 @@ func DeclineDevices(pod *corev1.Pod, engineDevices []corev1.ResourceName, dryRun
 	return false
 }
 
-func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) }
+func isRejection(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) }
 
 // ownContainers returns the containers that Gangway has added to the Pod: its init containers, or the download
 // container in a Job's Pod.
@@ -84,12 +84,12 @@ func isDevice(name corev1.ResourceName) bool {
 
 // rejectedZero matches the error with which a LimitRange rejects a limit of 0 because of a minimum or a ratio. It
 // captures the resource and the minimum.
-var refusedZero = regexp.MustCompile(`minimum (\S+) usage per \w+ is (\d+[a-zA-Z]*)|([\w./-]+) max limit to request ratio`)
+var rejectedZero = regexp.MustCompile(`minimum (\S+) usage per \w+ is (\d+[a-zA-Z]*)|([\w./-]+) max limit to request ratio`)
 
 // raiseToMinimum raises the containers' device limits to the LimitRange minimums in a rejection message, or to 1 for a
 // ratio. It reports whether it raised any limit.
-func raiseToMinimum(zeros map[corev1.ResourceName][]*corev1.Container, refusal string) (hasChanged bool) {
-	for _, match := range refusedZero.FindAllStringSubmatch(refusal, -1) {
+func raiseToMinimum(zeros map[corev1.ResourceName][]*corev1.Container, rejection string) (hasChanged bool) {
+	for _, match := range rejectedZero.FindAllStringSubmatch(rejection, -1) {
 		name := corev1.ResourceName(match[1] + match[3])
 		minimum, err := resource.ParseQuantity(cmp.Or(match[2], "1"))
 		for _, c := range zeros[name] {

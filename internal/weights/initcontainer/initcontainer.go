@@ -39,7 +39,7 @@ func AddWeights(pod *corev1.PodSpec, files weightsmount.Files, engineImage strin
 		pod.InitContainers = slices.Concat([]corev1.Container{c}, pod.InitContainers)
 	}
 	if len(files.Spec.Additional) > 0 {
-		giveHubCache(pod, files, engineImage)
+		addHubCache(pod, files, engineImage)
 	}
 	weightsmount.Mount(pod, files)
 }

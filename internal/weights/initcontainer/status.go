@@ -11,7 +11,7 @@ import (
 
 // minRetryDuration is how long a restarted download must run before it counts as being in progress. An attempt that
 // finds the disk still full exits within seconds, and must not keep extending the Pod's deadline.
-const retryProvesItself = time.Minute
+const minRetryDuration = time.Minute
 
 // Status returns the status of the init container that downloads the Pod's weights, or nil.
 func Status(pod *corev1.Pod) *corev1.ContainerStatus {
@@ -67,7 +67,7 @@ func AfterDownload(pod *corev1.Pod, start, now time.Time) time.Time {
 	switch c := Status(pod); {
 	case HasFiles(pod):
 		end = c.State.Terminated.FinishedAt.Time
-	case IsRunning(pod) && (c.RestartCount == 0 || now.Sub(c.State.Running.StartedAt.Time) >= retryProvesItself):
+	case IsRunning(pod) && (c.RestartCount == 0 || now.Sub(c.State.Running.StartedAt.Time) >= minRetryDuration):
 		end = now
 	}
 	if end.After(start) {

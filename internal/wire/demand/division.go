@@ -7,7 +7,7 @@ import "slices"
 type division struct {
 	capacity *Capacity
 	// own is the index of the proxy Pod that computes the division, and timeSlice is the current TimeSlice.
-	own, turn int
+	own, timeSlice int
 	// nextServer contains, for each proxy Pod, the index of the server at which the search for its next slot starts.
 	nextServer []int
 
@@ -20,11 +20,11 @@ type division struct {
 	unmet []int
 }
 
-func newDivision(c *Capacity, a *BackendAdvice, turn int64) *division {
+func newDivision(c *Capacity, a *BackendAdvice, timeSlice int64) *division {
 	d := &division{
 		capacity:     c,
 		own:          a.Own,
-		turn:         int(turn),
+		timeSlice:    int(timeSlice),
 		free:         c.spread(c.Slots()),
 		leftByOthers: c.spread(c.Slots()),
 		ownSlots:     make([]int, len(c.Servers)),
@@ -123,7 +123,7 @@ func (d *division) order(wanted []int, mayUseReserve bool) []int {
 	switch {
 	case !mayUseReserve && d.free.Unreserved < len(planes):
 		// Rotate the first position over time, because one slot for every Pod would use up the reserved slots.
-		first = d.turn % len(planes)
+		first = d.timeSlice % len(planes)
 	case d.free.Slots() < len(planes):
 		// Each Pod puts itself first, and therefore sends one request. The engine serves these requests in order of
 		// arrival.

@@ -124,13 +124,13 @@ func (c *Capacity) spread(slots int) Share {
 // This Pod is treated as if it claimed all slots for this priority, so it can use its part before the other Pods learn
 // about its requests. Until they do, the engines can get more requests than they have slots. That is the less harmful
 // error: an excess request waits in the engine, whereas an empty slot wastes GPU time.
-func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
+func (a *BackendAdvice) Share(c *Capacity, priority int, timeSlice int64) Share {
 	if !a.HasPeers() {
 		return c.spread(shareByRequests(c.Slots(), a.Others))
 	}
 	claims := slices.Clone(a.SlotClaims)
 	claims[a.Own] = append(slices.Clip(claims[a.Own]), Claim{Priority: priority, Slots: c.Slots()})
-	d := newDivision(c, a, turn)
+	d := newDivision(c, a, timeSlice)
 	d.grant(claims)
 	if d.othersWaitAbove(priority) {
 		// Another proxy Pod has waiting requests of a higher priority. Any slots or engine time that this Pod's higher
@@ -143,11 +143,11 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 // FirstChoice returns, for each server, the number of slots that no other proxy Pod relies on: the slots that this Pod
 // has claimed, plus an equal part of the unclaimed slots. The Shares of different Pods overlap while slots are free. If
 // each Pod fills its first-choice slots first, two requests do not end up on one server while another server is idle.
-func (a *BackendAdvice) FirstChoice(c *Capacity, turn int64) []int {
+func (a *BackendAdvice) FirstChoice(c *Capacity, timeSlice int64) []int {
 	if !a.HasPeers() {
 		return c.sizes()
 	}
-	d := newDivision(c, a, turn)
+	d := newDivision(c, a, timeSlice)
 	d.grant(a.SlotClaims)
 	d.grantInRounds(slices.Repeat([]int{c.Slots()}, len(a.SlotClaims)), true)
 	return d.ownSlots

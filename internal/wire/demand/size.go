@@ -118,7 +118,7 @@ func BetterSize(a, b Size) Size {
 
 // sizeCorrectionSamples is the number of consecutive samples for which a measured size must be slightly wrong before it
 // is corrected.
-const sizePatience = 60
+const sizeCorrectionSamples = 60
 
 // SizeSmoother suppresses small fluctuations in a measured Size, because every change is written to a Lease and to two
 // statuses. The zero value is ready for use.
@@ -137,7 +137,7 @@ func (s *SizeSmoother) Add(sample Size) Size {
 	}
 	bothAreMeasured := sample.Origin == Measured && s.reported.Origin == Measured
 	isFarOff := high > low+low/2+1
-	if !bothAreMeasured || isFarOff || s.wrongFor >= sizePatience {
+	if !bothAreMeasured || isFarOff || s.wrongFor >= sizeCorrectionSamples {
 		s.reported, s.wrongFor = sample, 0
 	}
 	return s.reported

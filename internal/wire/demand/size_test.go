@@ -68,7 +68,7 @@ func TestOnlyLargeOrLastingChangesOfAMeasuredSizeAreReported(t *testing.T) {
 		expect(4+second/10%3, 4)
 	}
 	expect(40, 40)
-	for range sizePatience - 1 {
+	for range sizeCorrectionSamples - 1 {
 		expect(32, 40)
 	}
 	expect(32, 32)

@@ -5,7 +5,7 @@ import "math"
 const (
 	// detectionIntervals is the number of Intervals after which a level adopts a new value, if the samples exceed its
 	// tolerance by as much as the expected noise.
-	patience = 4
+	detectionIntervals = 4
 	// constantSamples is the number of consecutive samples near the same whole number after which a level adopts that
 	// number, however small the change.
 	constantSamples = 15
@@ -63,20 +63,20 @@ type level struct {
 // tolerance returns how far the true count can stay from a level's value without causing an update.
 func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 
-func (s *level) add(sample float64) int {
+func (l *level) add(sample float64) int {
 	// The number of requests from independent clients varies by about its square root. For a long backlog, that is far
 	// less than the tolerance, and the autoscaler must quickly see whether such a backlog is growing or shrinking.
-	noise := math.Sqrt(float64(max(1, s.value)))
-	difference, slack := sample-float64(s.value), min(noise, tolerance(s.value))
-	s.above, s.below = max(0, s.above+difference-slack), max(0, s.below-difference-slack)
-	s.same++
-	if math.Abs(sample-float64(s.constant)) > 0.1 {
-		s.constant, s.same = int(math.Round(sample)), 1
+	noise := math.Sqrt(float64(max(1, l.value)))
+	difference, slack := sample-float64(l.value), min(noise, tolerance(l.value))
+	l.above, l.below = max(0, l.above+difference-slack), max(0, l.below-difference-slack)
+	l.same++
+	if math.Abs(sample-float64(l.constant)) > 0.1 {
+		l.constant, l.same = int(math.Round(sample)), 1
 	}
-	if max(s.above, s.below) >= patience*noise || s.same >= constantSamples {
-		s.value, s.above, s.below = int(math.Round(sample)), 0, 0
+	if max(l.above, l.below) >= detectionIntervals*noise || l.same >= constantSamples {
+		l.value, l.above, l.below = int(math.Round(sample)), 0, 0
 	}
-	return s.value
+	return l.value
 }
 
 // SlotClaimSmoother smooths the number of slots in a Claim, so that the Claim rarely changes. The zero value is ready

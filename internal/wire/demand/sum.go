@@ -69,7 +69,7 @@ func Sum(planes []Plane, model string) Total {
 func Add(loads []Load) Load {
 	sum := Load{SizesAreCurrent: slices.ContainsFunc(loads, func(l Load) bool { return l.SizesAreCurrent })}
 	var sequences [Roles]Requests
-	left, answers := map[string]int{}, map[string]int{}
+	left, reports := map[string]int{}, map[string]int{}
 	for _, l := range loads {
 		for role := range Roles {
 			sum.Requests[role].add(l.Requests[role])
@@ -90,14 +90,14 @@ func Add(loads []Load) Load {
 		}
 		for drain, n := range l.Draining {
 			left[drain] += n
-			answers[drain]++
+			reports[drain]++
 		}
 		sum.Hung = append(sum.Hung, l.Hung...)
 	}
 	sum.SetSequences(sequences)
 	sum.Claims = MergeSlotClaims(sum.Claims)
 	for drain, n := range left {
-		if n == 0 && answers[drain] < len(loads) {
+		if n == 0 && reports[drain] < len(loads) {
 			delete(left, drain)
 		}
 	}

@@ -21,8 +21,8 @@ type Tracker struct {
 	since     time.Time
 	hasServed bool
 	// divertedUntil is when the last diverted request stops counting as demand to swap the model in.
-	wishEnds time.Time
-	status   Status
+	divertedUntil time.Time
+	status        Status
 }
 
 // Status is the activity that a proxy Pod reports for a model that can scale to zero.
@@ -51,7 +51,7 @@ func (t *Tracker) Configure(s Settings, isReady bool, now time.Time) {
 		t.since, t.hasServed = now, true
 	}
 	if t.serves() {
-		t.wishEnds = time.Time{}
+		t.divertedUntil = time.Time{}
 	}
 	t.Review(now)
 }
@@ -76,7 +76,7 @@ func (t *Tracker) End(now time.Time) {
 // Call it instead of End. Begin must be called first, even if the request is diverted immediately.
 func (t *Tracker) Divert(now time.Time) {
 	if !t.serves() {
-		t.wishEnds = now.Add(max(DivertedDemandTime, t.settings.Hold))
+		t.divertedUntil = now.Add(max(DivertedDemandTime, t.settings.Hold))
 	}
 	t.End(now)
 }
@@ -100,7 +100,7 @@ func (t *Tracker) NextReview(now time.Time) (wait time.Duration) {
 	if t.open > 0 {
 		return 0
 	}
-	for _, at := range [...]time.Time{t.idleAt(t.settings.Idle), t.idleAt(t.settings.Yield), t.wishEnds} {
+	for _, at := range [...]time.Time{t.idleAt(t.settings.Idle), t.idleAt(t.settings.Yield), t.divertedUntil} {
 		if left := at.Sub(now); left > 0 && (wait == 0 || left < wait) {
 			wait = left
 		}
@@ -124,7 +124,7 @@ func (t *Tracker) use(now time.Time) (use Use, since time.Time) {
 	switch {
 	case t.settings.Yield == 0:
 		return "", time.Time{}
-	case t.open == 0 && now.Before(t.wishEnds):
+	case t.open == 0 && now.Before(t.divertedUntil):
 		return Diverted, now
 	case isSpare && t.settings.HoldsRequests:
 		return Released, t.since

@@ -71,15 +71,15 @@ func Parse(document []byte) (Set, error) {
 }
 
 func parseKey(text []byte) (key jose.JSONWebKey, ok bool) {
-	var members publicKey
-	if json.Unmarshal(text, &members) != nil {
+	var fields publicKey
+	if json.Unmarshal(text, &fields) != nil {
 		return key, false
 	}
-	isForSignatures := members.Use == "" || members.Use == "sig"
+	isForSignatures := fields.Use == "" || fields.Use == "sig"
 	// The algorithm can be empty, because Entra ID does not specify one.
-	hasOurAlgorithm := members.Algorithm == "" || slices.Contains(Algorithms, jose.SignatureAlgorithm(members.Algorithm))
-	text, _ = json.Marshal(members) // Encoding strings cannot fail.
-	if !isForSignatures || !hasOurAlgorithm || len(members.ID) > maxIDLength || key.UnmarshalJSON(text) != nil {
+	hasOurAlgorithm := fields.Algorithm == "" || slices.Contains(Algorithms, jose.SignatureAlgorithm(fields.Algorithm))
+	text, _ = json.Marshal(fields) // Encoding strings cannot fail.
+	if !isForSignatures || !hasOurAlgorithm || len(fields.ID) > maxIDLength || key.UnmarshalJSON(text) != nil {
 		return key, false
 	}
 	switch public := key.Key.(type) {

@@ -41,9 +41,9 @@ func Refresh(ctx context.Context, connection grpc.ClientConnInterface, r Request
 	if err := connection.Invoke(ctx, "/"+service+"/"+method, wrapperspb.Bytes(text), &reply, grpc.WaitForReady(true)); err != nil {
 		return Answer{}, err
 	}
-	var answer Answer
-	err := json.Unmarshal(reply.GetValue(), &answer)
-	return answer, err
+	var response Answer
+	err := json.Unmarshal(reply.GetValue(), &response)
+	return response, err
 }
 
 // Register adds the key refresh service to a gRPC server, which calls handle for each Request.
@@ -57,11 +57,11 @@ func Register(server grpc.ServiceRegistrar, handle func(context.Context, Request
 		if err := json.Unmarshal(text.GetValue(), &r); err != nil {
 			return nil, status.Error(codes.InvalidArgument, err.Error())
 		}
-		answer, err := handle(ctx, r)
+		response, err := handle(ctx, r)
 		if err != nil {
 			return nil, err
 		}
-		reply, err := json.Marshal(answer)
+		reply, err := json.Marshal(response)
 		return wrapperspb.Bytes(reply), err
 	}
 	server.RegisterService(&grpc.ServiceDesc{ServiceName: service, HandlerType: (*any)(nil), Methods: []grpc.MethodDesc{{MethodName: method, Handler: handler}}}, nil)

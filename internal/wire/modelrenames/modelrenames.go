@@ -106,11 +106,11 @@ func New(names *balancing.Names, isReady func(*Subset) bool) *Directory {
 func (d *Directory) newEntry(name string, isReady func(*Subset) bool) entry {
 	isAdapter := slices.ContainsFunc(d.revisions, func(r balancing.Revision) bool { return slices.Contains(r.Adapters, name) })
 	knownFirst := func(needsName func(*balancing.Revision) bool) *Subset {
-		known := d.without(func(r *balancing.Revision) bool { return needsName(r) && mayRefuse(r, name) }, isReady)
+		known := d.without(func(r *balancing.Revision) bool { return needsName(r) && mayReject(r, name) }, isReady)
 		if known == nil || known.Ready {
 			return known
 		}
-		return d.without(func(r *balancing.Revision) bool { return needsName(r) && refuses(r, name) }, isReady)
+		return d.without(func(r *balancing.Revision) bool { return needsName(r) && rejects(r, name) }, isReady)
 	}
 	return entry{
 		servers: knownFirst(func(*balancing.Revision) bool { return true }),
@@ -143,11 +143,11 @@ func lists(r *balancing.Revision, name string) bool {
 	return slices.Contains(r.Models, name) || slices.Contains(r.Adapters, name)
 }
 
-func refuses(r *balancing.Revision, name string) bool {
+func rejects(r *balancing.Revision, name string) bool {
 	return r.Others == balancing.RefusesOthers && !lists(r, name)
 }
 
-func mayRefuse(r *balancing.Revision, name string) bool {
+func mayReject(r *balancing.Revision, name string) bool {
 	return (r.Others == balancing.RefusesOthers || r.Others == balancing.MayHaveOthers) && !lists(r, name)
 }
 
@@ -188,7 +188,7 @@ func (d *Directory) Substitute(address string, n Name) (name string, isCertain b
 	}
 	r := d.byAddress[address]
 	switch {
-	case r == nil || !mayRefuse(r, n.Model):
+	case r == nil || !mayReject(r, n.Model):
 		return "", false
 	case r.StandIns[n.Model] != "":
 		return r.StandIns[n.Model], r.Others == balancing.RefusesOthers

@@ -18,7 +18,7 @@ import (
 // one Pod. So the same test is also applied to each conversation, to each client, and to the Pod that fails most.
 
 const (
-	minContradictions = 5
+	minFailures = 5
 	// minRate is the lowest failure rate that can hold a rollout. It is well below a tenth, because a Pod that has just
 	// failed gets fewer requests of the kind that it fails.
 	minRate = 1.0 / 40
@@ -64,7 +64,7 @@ func showsFailure(total Sample, senders []Sender) bool {
 			counted = counted.minus(s.repeats())
 		}
 	}
-	isFrequent := counted.New.Contradictions >= minContradictions && counted.New.rate() >= minRate
+	isFrequent := counted.New.Contradictions >= minFailures && counted.New.rate() >= minRate
 	isNotDueToAffinity := chanceOfRepeats <= maxChanceOfRepeats || chanceOfRepeats*chance(oncePerConversation.New, oncePerConversation.Old) <= maxChance
 	return isFrequent && chance(counted.New, counted.Old) <= maxChance && isNotDueToAffinity
 }
@@ -122,6 +122,6 @@ func (e *Evidence) isOutlier(s Server) bool {
 	}
 	// A GPU can break after its Pod has served many requests. Those requests dilute the Pod's failure rate, so
 	// comparing rates alone would miss the broken GPU.
-	failsAlone := s.Contradictions >= minContradictions && others.Contradictions == 0 && others.Requests >= minContradictions
+	failsAlone := s.Contradictions >= minFailures && others.Contradictions == 0 && others.Requests >= minFailures
 	return failsAlone || chance(s.Counts, others) <= maxChanceOfServer
 }

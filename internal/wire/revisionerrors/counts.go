@@ -31,11 +31,11 @@ func chance(a, b Counts) float64 {
 	if a.Contradictions == 0 || b.Requests == 0 || a.rate() < minFactor*b.rate() {
 		return 1
 	}
-	return min(1, math.Exp(a.logWays()+b.logWays()-a.plus(b).logWays()))
+	return min(1, math.Exp(a.logCombinations()+b.logCombinations()-a.plus(b).logCombinations()))
 }
 
 // logCombinations returns the logarithm of the binomial coefficient "Requests choose Contradictions".
-func (c Counts) logWays() float64 {
+func (c Counts) logCombinations() float64 {
 	logFactorial := func(n int) float64 {
 		value, _ := math.Lgamma(float64(n + 1))
 		return value

@@ -9,7 +9,7 @@ import "time"
 const (
 	// maxRetests limits the retests for one client and kind of request, which bounds the cost of failures that never
 	// lead to a verdict. A verdict usually needs five to eight.
-	maxRetests = 2 * minContradictions
+	maxRetests = 2 * minFailures
 	// retestInterval is the minimum time between two retests. It keeps a busy client from turning a brief glitch into
 	// many failures.
 	retestInterval = time.Second

@@ -178,16 +178,16 @@ func HashOfTemplate(template any) string {
 
 // IsBackingOff reports whether the model is kept scaled to zero, so that its requests have to wait, because it failed
 // to start after its last swap.
-func (t State) IsBackingOff() bool {
-	return (t.Phase == Yielded || t.Phase == Waiting) && !t.Failure.Until.IsZero() && t.ExcludedNodes == ""
+func (s State) IsBackingOff() bool {
+	return (s.Phase == Yielded || s.Phase == Waiting) && !s.Failure.Until.IsZero() && s.ExcludedNodes == ""
 }
 
 // ReleasesStandby reports whether the manager must delete the model's standby replicas.
-func (t State) ReleasesStandby() bool { return !t.StandbyNeeded.IsZero() }
+func (s State) ReleasesStandby() bool { return !s.StandbyNeeded.IsZero() }
 
 // Excluded returns ExcludedNodes as a list.
-func (t State) Excluded() []string {
-	return strings.FieldsFunc(t.ExcludedNodes, func(r rune) bool { return r == ',' })
+func (s State) Excluded() []string {
+	return strings.FieldsFunc(s.ExcludedNodes, func(r rune) bool { return r == ',' })
 }
 
 // reasonNone is the condition reason for the phase None, because a condition's reason cannot be empty.
@@ -195,12 +195,12 @@ const reasonNone = "None"
 
 // Condition encodes the State as an HTTPRoute condition. It returns nil for the zero State, which does not need to be
 // stored.
-func (t State) Condition() *metav1.Condition {
-	if t == (State{}) {
+func (s State) Condition() *metav1.Condition {
+	if s == (State{}) {
 		return nil
 	}
-	message, _ := json.Marshal(t) // Only encoding a time can fail, and these times came from a clock or from the same format.
-	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: cmp.Or(string(t.Phase), reasonNone), Message: string(message)}
+	message, _ := json.Marshal(s) // Only encoding a time can fail, and these times came from a clock or from the same format.
+	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: cmp.Or(string(s.Phase), reasonNone), Message: string(message)}
 }
 
 // Read decodes the State from the conditions of one route parent. It returns the zero State if the condition is missing

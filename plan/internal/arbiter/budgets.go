@@ -64,7 +64,7 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 		broken
 		withoutNodes // Replacing such a group frees no nodes, so its successor may never show whether the revision works.
 		failsRequests
-		departing // Such a group has to move anyway, and the rollout may be using the surge that a replacement replica would need.
+		losingNode // Such a group has to move anyway, and the rollout may be using the surge that a replacement replica would need.
 		inUse
 	)
 	cost := make(map[*Group]int, len(o.Groups))
@@ -74,7 +74,7 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 		case c.inUse[g] && o.GroupFailsRequests(g.Observed):
 			cost[g] = failsRequests
 		case c.inUse[g] && slices.Contains(o.GroupsLosingNodes, g.Name):
-			cost[g] = departing
+			cost[g] = losingNode
 		case c.inUse[g]:
 			cost[g] = inUse + g.CountWhole(g.Gone)
 		case o.Unproven.IsLeftOver(g.Group):

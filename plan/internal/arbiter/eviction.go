@@ -33,10 +33,10 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 			return budgetUnit{name: g.Name, inUse: m.IsGroupLoaded(g, before), counts: m.View.IsServing(g, counted(before))}
 		})
 		if !b.allows(g.Name) {
-			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which would leave %d, but minAvailable is %d", g.Name, b.countOthers(g.Name), minGroups)
+			return false, rejectionMessage(b, g.Name, "ServingGroup %s would stop serving, which would leave %d, but minAvailable is %d", g.Name, b.countOthers(g.Name), minGroups)
 		}
 	}
-	if standInKeeps(m, g, minRoles, counted(before)) {
+	if replacementMeetsMinimums(m, g, minRoles, counted(before)) {
 		return len(lost) > 0, ""
 	}
 	lost = append(lost, strandedBy(m, g, before, after)...)
@@ -49,7 +49,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		}
 		isAllowed := roles[r.Role].take(r.ID)
 		if !isAllowed {
-			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, but roleMinAvailable is %d",
+			return false, rejectionMessage(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, but roleMinAvailable is %d",
 				r.Role, g.Name, g.WholeReplicas(r.Role, counted(orAnyOf(after, lost))), minRoles[r.Role])
 		}
 	}
@@ -92,9 +92,9 @@ func isTerminating(r *state.Replica) bool { return r.HasPods() && r.ActivePods =
 
 // replacementMeetsMinimums reports whether a group has a replacement group with the minimum number of available
 // replicas of each role.
-func standInKeeps(m *facts.Model, g *state.Group, minRoles map[string]int, gone state.Gone) bool {
-	standIn, _ := m.FindUnit(m.PendingReplacements()[facts.UnitName{Group: g.Name}])
-	return standIn != nil && !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return standIn.WholeReplicas(r.Role, gone) < minRoles[r.Role] })
+func replacementMeetsMinimums(m *facts.Model, g *state.Group, minRoles map[string]int, gone state.Gone) bool {
+	replacement, _ := m.FindUnit(m.PendingReplacements()[facts.UnitName{Group: g.Name}])
+	return replacement != nil && !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return replacement.WholeReplicas(r.Role, gone) < minRoles[r.Role] })
 }
 
 func budgetOf[T any](minimum int, all []T, describe func(T) budgetUnit) *budget {
@@ -105,7 +105,7 @@ func budgetOf[T any](minimum int, all []T, describe func(T) budgetUnit) *budget 
 	return newBudget(minimum, units)
 }
 
-func refuse(b *budget, unit, format string, args ...any) string {
+func rejectionMessage(b *budget, unit, format string, args ...any) string {
 	const most = 3
 	reason := fmt.Sprintf(format, args...)
 	if others := b.waitsFor(unit); len(others) > 0 {

@@ -272,7 +272,7 @@ func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 	if p.Replica == nil || !k.inUse[p.Group] {
 		return false
 	}
-	return k.isInUse(p) && (!k.servesWithout(k.outcome, p.Group, p.Replica.Replica) || k.isOnlyWayOn(p.Group, p.Replica))
+	return k.isInUse(p) && (!k.servesWithout(k.outcome, p.Group, p.Replica.Replica) || k.breaksDeadlock(p.Group, p.Replica))
 }
 
 // blocksRepair reports whether a broken group may be occupying the nodes or quota that the model needs in order to try
@@ -280,8 +280,8 @@ func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 // until the progress deadline to recover.
 func (k *gatekeeper) blocksRepair(g *Group) bool {
 	needsRepair := k.isDown && k.outcome.Unproven.NothingServes() && !k.isRepairing
-	holdsRoom := g.HoldsNodes() || k.outcome.QuotaExceeded
-	if !needsRepair || !holdsRoom {
+	holdsCapacity := g.HoldsNodes() || k.outcome.QuotaExceeded
+	if !needsRepair || !holdsCapacity {
 		return false
 	}
 	broke := []time.Time{{}}

@@ -79,7 +79,7 @@ func newOutcome(t *target.Model) *Outcome {
 		o.Groups[i] = &groups[i]
 		for r := range g.WantedReplicas() {
 			if r.AwaitsDependency {
-				groups[i].hold(&r.Unit, action.Wait{Reason: action.WaitDependency})
+				groups[i].setWait(&r.Unit, action.Wait{Reason: action.WaitDependency})
 			}
 		}
 	}

@@ -80,7 +80,7 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 // during a rollout: the other role has spent its budget on a new replica or depends on r's role, and every replica that
 // could become its partner is still the last partner of some older replicas. The replica that strands the fewest
 // partners is replaced.
-func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
+func (k *gatekeeper) breaksDeadlock(g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	if other == nil || !k.strandsTooMany(g, r) {
 		return false

@@ -43,7 +43,7 @@ type Drain struct {
 	Images map[string]string
 }
 
-func (g *Group) hold(u *target.Unit, wait action.Wait) {
+func (g *Group) setWait(u *target.Unit, wait action.Wait) {
 	if g.waits == nil {
 		g.waits = map[*target.Unit]action.Wait{}
 	}
@@ -63,7 +63,7 @@ func (g *Group) postpone(p *Proposal, reason action.WaitReason) {
 			reason = action.WaitRollout
 		}
 	}
-	g.hold(u, action.Wait{Reason: reason})
+	g.setWait(u, action.Wait{Reason: reason})
 }
 
 func (o *Outcome) withhold(p *Proposal) {
@@ -78,7 +78,7 @@ func (o *Outcome) withhold(p *Proposal) {
 		}
 		wait.Reason, o.Withheld = WaitSwap, append(o.Withheld, name)
 	}
-	p.Group.hold(p.unit(), wait)
+	p.Group.setWait(p.unit(), wait)
 }
 
 // WaitsForSwap reports whether the whole group is withheld while another model is swapped in. The group then gets no
@@ -163,7 +163,7 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	case facts.LacksWeights(g.Target()) && !g.Available:
 		waits = append(waits, action.Wait{Reason: WaitOwnWeights})
 	case g.IsPendingReplacement():
-		waits = append(waits, standInWait("", g.ReplacementFor))
+		waits = append(waits, replacementWait("", g.ReplacementFor))
 	case g.Outdated && o.Paused:
 		waits = append(waits, action.Wait{Reason: action.WaitPaused})
 	case g.Outdated && g.Protected:
@@ -177,7 +177,7 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	return slices.Concat(waits, o.replicaWaits(g), o.graceWaits(g), o.evictionWaits(g), g.Recovery.Waits, g.updateWaits(drain))
 }
 
-func standInWait(roleID string, d facts.NodeDisruption) action.Wait {
+func replacementWait(roleID string, d facts.NodeDisruption) action.Wait {
 	wait := action.Wait{Reason: WaitNodeDisruption, RoleID: roleID, For: []string{d.Node}, Cause: d.Cause}
 	if d.IsDrain {
 		wait.Reason = WaitEviction
@@ -220,7 +220,7 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 		case r.Priority != target.Required && g.Target() != nil && o.Layout(g.Group).Places[r.ID].Waits:
 			waits = append(waits, action.Wait{Reason: WaitGang, RoleID: r.ID})
 		case r.IsPendingReplacement():
-			waits = append(waits, standInWait(r.ID, r.ReplacementFor))
+			waits = append(waits, replacementWait(r.ID, r.ReplacementFor))
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
 		case o.isKeptByPartition(r):

@@ -70,7 +70,7 @@ type Entry struct {
 	// hasCheckedCapacity is true if the manager has also checked the cluster's free capacity, which it does only if it
 	// found another node.
 	hasCheckedCapacity bool
-	standIn            replacementUnit
+	replacement        replacementUnit
 }
 
 // Analyze updates the records from status.failedStarts with the newly observed failures, and decides which replicas are
@@ -83,7 +83,7 @@ func Analyze(m *target.Model) Ledger {
 	l.countFailures(m)
 	isBusy := slices.ContainsFunc(l.Entries, func(e *Entry) bool { return e.isUnderWay(m) })
 	for _, e := range l.Entries {
-		e.standIn = standInOf(m, e.Replica)
+		e.replacement = replacementOf(m, e.Replica)
 		e.decide(m, isBusy)
 	}
 	return l
@@ -113,7 +113,7 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 		}
 	case len(r.Moves) >= modelinfo.MaxMoves:
 		r.State = workloadv1alpha1.ReasonMovingHasNotHelped
-	case e.standIn.isScheduled:
+	case e.replacement.isScheduled:
 		r.State = workloadv1alpha1.ReasonMoving
 	case isBusy:
 		r.State = workloadv1alpha1.ReasonAnotherReplicaMoves
@@ -134,8 +134,8 @@ func (e *Entry) decideByCapacity(m *target.Model) {
 	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, moveroom.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
 	e.Record.State = ""
 	switch {
-	case e.awaitsRoom(m):
-	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.standIn.isInUse:
+	case e.awaitsSurgeRemoval(m):
+	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.replacement.isInUse:
 		e.IsDue = e.mayInterrupt(m.Clock.Now)
 	case wait > 0:
 		// Do not request a replacement replica yet, because it could take the capacity that another model is moving to.
@@ -159,7 +159,7 @@ func (e *Entry) losesNodesAnyway(m *target.Model) bool {
 
 // awaitsSurgeRemoval reports whether a move has to wait until a held rollout's surge has been removed. Otherwise, the
 // only node with free capacity might be the node that the replica has just left.
-func (e *Entry) awaitsRoom(m *target.Model) bool {
+func (e *Entry) awaitsSurgeRemoval(m *target.Model) bool {
 	if !m.Held {
 		return false
 	}

@@ -40,7 +40,7 @@ func continueRecords(m *target.Model) Ledger {
 	}
 	var open []*Entry
 	for _, e := range l.Entries {
-		if move, hasMoved := e.moveToStandIn(m); hasMoved {
+		if move, hasMoved := e.moveToReplacement(m); hasMoved {
 			e.Record.Moves = append(e.Record.Moves, move)
 		} else if e.Replica == nil {
 			l.passToSuccessor(m, e)
@@ -182,8 +182,8 @@ func (l *Ledger) AvoidNodes(pod *corev1.Pod, r *target.Replica) {
 		} else if e.Record.State == workloadv1alpha1.ReasonMoving {
 			others = append(others, e.Record.Moves...)
 		}
-		if e.Replica != r && e.standIn.node != "" {
-			others = append(others, workloadv1alpha1.MoveStatus{Node: e.standIn.node})
+		if e.Replica != r && e.replacement.node != "" {
+			others = append(others, workloadv1alpha1.MoveStatus{Node: e.replacement.node})
 		}
 	}
 	avoidnodes.Nodes(pod, Nodes(newest(others)))

@@ -22,7 +22,7 @@ type replacementUnit struct {
 }
 
 // replacementOf returns the replacement that was added for a failing role replica or for its group. r may be nil.
-func standInOf(m *target.Model, r *target.Replica) replacementUnit {
+func replacementOf(m *target.Model, r *target.Replica) replacementUnit {
 	if r == nil || len(m.Replacements) == 0 {
 		return replacementUnit{}
 	}
@@ -33,18 +33,18 @@ func standInOf(m *target.Model, r *target.Replica) replacementUnit {
 	}
 	for other := range group.WantedReplicas() {
 		if replaces(&other.Unit, &r.Unit) {
-			return describeStandIn(&other.Unit, other)
+			return describeReplacement(&other.Unit, other)
 		}
 	}
 	for _, other := range m.Groups {
 		if replaces(&other.Unit, &group.Unit) {
-			return describeStandIn(&other.Unit, slices.Collect(other.WantedReplicas())...)
+			return describeReplacement(&other.Unit, slices.Collect(other.WantedReplicas())...)
 		}
 	}
 	return replacementUnit{}
 }
 
-func describeStandIn(u *target.Unit, replicas ...*target.Replica) replacementUnit {
+func describeReplacement(u *target.Unit, replicas ...*target.Replica) replacementUnit {
 	return replacementUnit{
 		node:        u.ReplacementFor.Node,
 		isScheduled: len(replicas) > 0 && !slices.ContainsFunc(replicas, func(r *target.Replica) bool { return !facts.IsScheduled(r.Replica) }),
@@ -53,7 +53,7 @@ func describeStandIn(u *target.Unit, replicas ...*target.Replica) replacementUni
 }
 
 // moveToReplacement returns the move to record if a failing replica's replacement has just taken over.
-func (e *Entry) moveToStandIn(m *target.Model) (move workloadv1alpha1.MoveStatus, hasMoved bool) {
+func (e *Entry) moveToReplacement(m *target.Model) (move workloadv1alpha1.MoveStatus, hasMoved bool) {
 	if e.Replica != nil || !modelinfo.HasFailedEnough(&e.Record) {
 		return move, false
 	}

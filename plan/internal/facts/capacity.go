@@ -53,14 +53,14 @@ func (m *Model) WaitsForCapacity(p *state.Pod) bool {
 }
 
 // isShortOfCapacity reports whether some of a group's Pods may be waiting for nodes or quota.
-func (m *Model) isShortOfRoom(g *Observed) bool {
+func (m *Model) isShortOfCapacity(g *Observed) bool {
 	return g.TerminatingPods == 0 && (m.QuotaExceeded || slices.ContainsFunc(g.Replicas, m.WaitsForNodes))
 }
 
 // LacksOnlyCapacity reports whether all of a group's unavailable role replicas are waiting for nodes or quota.
 func (m *Model) LacksOnlyCapacity(g *Observed) bool {
 	isLoading := func(r *state.Replica) bool { return r.Complete && !r.Available && !m.WaitsForNodes(r) }
-	return m.isShortOfRoom(g) && !slices.ContainsFunc(g.Replicas, isLoading)
+	return m.isShortOfCapacity(g) && !slices.ContainsFunc(g.Replicas, isLoading)
 }
 
 // LacksCapacity reports whether a group needs more nodes or quota before it can serve with the given revision.
@@ -68,6 +68,6 @@ func (m *Model) LacksCapacity(g *Observed, rev *state.Revision) bool {
 	isMissing := func(r workloadv1alpha1.Role) bool {
 		return m.View.NeedsRole(g, rev, r.Name) && !slices.ContainsFunc(g.OfRole(r.Name), IsScheduled)
 	}
-	return rev != nil && m.isShortOfRoom(g) &&
+	return rev != nil && m.isShortOfCapacity(g) &&
 		(!slices.ContainsFunc(g.Replicas, IsScheduled) || slices.ContainsFunc(rev.Template.Roles, isMissing))
 }

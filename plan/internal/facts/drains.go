@@ -136,8 +136,8 @@ func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Rep
 			}
 		}
 	}
-	for drained, standIn := range m.PendingReplacements() {
-		if !m.unitServes(standIn, gone) {
+	for drained, replacement := range m.PendingReplacements() {
+		if !m.unitServes(replacement, gone) {
 			continue
 		}
 		_, replicas := m.FindUnit(drained)

@@ -89,7 +89,7 @@ type Model struct {
 	memo       *Memo
 	// disruptedNodes are the names of the nodes that have a termination notice, are shutting down or are unreachable.
 	// suspectsNetwork is true if most nodes are unreachable, which suggests a network failure.
-	troubledNodes   []string
+	disruptedNodes  []string
 	suspectsNetwork bool
 	// busyNodes records which nodes run a non-terminating Pod of this model. hasPodOn builds it on first use.
 	busyNodes map[string]bool
@@ -144,7 +144,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	}
 	m.readWeights(&s)
 	m.readPairs()
-	m.readDepartures()
+	m.readNodeDisruptions()
 	m.Servers = podreport.Read(s.Route.HTTPRoute, ms.UID)
 	if m.Servers != nil {
 		m.DrainLimit = modelinfo.DrainLimit(ms.Spec.GatewayRef)
@@ -162,7 +162,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if !m.Recognized {
 		m.History.Restored = m.restoreRevisions()
 	}
-	m.readJudged(strategy.RollsRoles())
+	m.readRolloutAnalysis(strategy.RollsRoles())
 	return m, nil
 }
 

@@ -29,7 +29,7 @@ func (m *Model) HasAnnouncedMove(r *state.Replica) bool {
 // disruptionAfterFailedStarts returns a NodeDisruption, and so requests a replacement replica, if a role replica that
 // fails to start should move but no other node can take it. The replica keeps its GPUs while the replacement's pending
 // Pods make a node autoscaler add a node.
-func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) NodeDisruption {
+func (m *Model) disruptionAfterFailedStarts(r *state.Replica, recorded string) NodeDisruption {
 	record := m.failedStartsOf(r)
 	if record == nil || r.Available || !modelinfo.HasFailedEnough(record) || !modelinfo.LeavesFailingNodes(&m.Spec) || m.isPinned(r) {
 		return NodeDisruption{}
@@ -37,8 +37,8 @@ func (m *Model) departureAfterFailedStarts(r *state.Replica, recorded string) No
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
 	// The record's state also changes while the replacement starts, or while another replica moves. Keep an existing
 	// replacement in both cases.
-	hasStandIn := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
-	if !hasStandIn && !m.needsNewReplacement(record) {
+	hasReplacement := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
+	if !hasReplacement && !m.needsNewReplacement(record) {
 		return NodeDisruption{}
 	}
 	for _, node := range suspects {

@@ -19,8 +19,8 @@ import (
 // their objects again. It identifies objects by their pointers.
 type Memo struct {
 	basis     basis
-	byOrdinal map[int]*restingGroup
-	byObject  map[any]*restingGroup
+	byOrdinal map[int]*steadyGroup
+	byObject  map[any]*steadyGroup
 }
 
 // basis holds the inputs that a cached group's writes depend on, other than the group's own objects and the choice of
@@ -44,7 +44,7 @@ func withoutGangs(support state.GangSupport) state.GangSupport {
 }
 
 // steadyGroup is a cached group that was healthy and needed no write.
-type restingGroup struct {
+type steadyGroup struct {
 	*state.Group
 	objects []any
 	// found is how many of the group's objects were in the latest snapshot.
@@ -55,7 +55,7 @@ type restingGroup struct {
 // unchanged.
 func (m *Memo) Prepare(s state.Snapshot) {
 	if !m.basis.holdsFor(&s) {
-		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), withoutGangs(s.Gang)}, map[int]*restingGroup{}, map[any]*restingGroup{}}
+		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), withoutGangs(s.Gang)}, map[int]*steadyGroup{}, map[any]*steadyGroup{}}
 	}
 }
 
@@ -149,7 +149,7 @@ func (m *Memo) Note(g *Group, rests bool) {
 }
 
 func (m *Memo) add(group *Group) {
-	g := &restingGroup{Group: group.Observed}
+	g := &steadyGroup{Group: group.Observed}
 	for _, o := range slices.Concat(group.Gangs, group.QuotaGangs) {
 		g.objects, m.byObject[o] = append(g.objects, o), g
 	}
@@ -163,7 +163,7 @@ func (m *Memo) add(group *Group) {
 	m.byOrdinal[g.Ordinal] = g
 }
 
-func addObject[T any](m *Memo, g *restingGroup, o *T) {
+func addObject[T any](m *Memo, g *steadyGroup, o *T) {
 	if o != nil {
 		g.objects, m.byObject[o] = append(g.objects, o), g
 	}

@@ -33,16 +33,16 @@ type NodeDisruption struct {
 
 // readNodeDisruptions finds the disrupted nodes, and the groups that are losing a node. It does not read any Pods
 // unless a node is disrupted, a Pod is terminating, or the status records a drain or failed startups.
-func (m *Model) readDepartures() {
+func (m *Model) readNodeDisruptions() {
 	for name, node := range m.View.Nodes {
 		if nodestate.IsDisrupted(node) {
-			m.troubledNodes = append(m.troubledNodes, name)
+			m.disruptedNodes = append(m.disruptedNodes, name)
 		}
 	}
-	slices.Sort(m.troubledNodes)
+	slices.Sort(m.disruptedNodes)
 	m.suspectsNetwork = nodestate.AreMostUnreachable(m.View.Nodes)
 	for _, g := range m.View.Groups {
-		if len(m.troubledNodes)+g.TerminatingPods+len(m.Status.Drains)+len(m.Status.FailedStarts) > 0 && m.NodeDisruptionOf(g.Replicas, "").Node != "" {
+		if len(m.disruptedNodes)+g.TerminatingPods+len(m.Status.Drains)+len(m.Status.FailedStarts) > 0 && m.NodeDisruptionOf(g.Replicas, "").Node != "" {
 			m.GroupsLosingNodes = append(m.GroupsLosingNodes, g.Name)
 		}
 	}
@@ -53,7 +53,7 @@ func (m *Model) readDepartures() {
 func (m *Model) NodeDisruptionOf(replicas []*state.Replica, recorded string) (first NodeDisruption) {
 	for _, r := range replicas {
 		for _, p := range r.Pods {
-			d := m.departureOfPod(p, recorded)
+			d := m.disruptionOfPod(p, recorded)
 			if d.IsLost {
 				return d
 			}
@@ -61,7 +61,7 @@ func (m *Model) NodeDisruptionOf(replicas []*state.Replica, recorded string) (fi
 		}
 		// Users are advised to cordon a failing node, so failed startups take precedence over a cordon that looks like a drain.
 		if first.Node == "" || first.IsDrain {
-			first = cmp.Or(m.departureAfterFailedStarts(r, recorded), first)
+			first = cmp.Or(m.disruptionAfterFailedStarts(r, recorded), first)
 		}
 	}
 	return first
@@ -76,16 +76,16 @@ func (m *Model) NeedsOtherNode(r *state.Replica) bool {
 			return false
 		}
 		isClosed := node.Spec.Unschedulable || nodestate.IsDisrupted(node)
-		return nodestate.IsShuttingDown(node) || isClosed && m.departureOfPod(p, node.Name).IsLost
+		return nodestate.IsShuttingDown(node) || isClosed && m.disruptionOfPod(p, node.Name).IsLost
 	})
 }
 
 // IsOnTerminatingNode reports whether a role replica has a Pod on a node that has a termination notice or is shutting down.
 func (m *Model) IsOnTerminatingNode(r *state.Replica) bool {
-	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return announcesEnd(m.View.Nodes[p.Spec.NodeName]) })
+	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return isNodeTerminating(m.View.Nodes[p.Spec.NodeName]) })
 }
 
-func (m *Model) departureOfPod(p *state.Pod, recorded string) NodeDisruption {
+func (m *Model) disruptionOfPod(p *state.Pod, recorded string) NodeDisruption {
 	name := p.Spec.NodeName
 	node := m.View.Nodes[name]
 	switch {
@@ -97,8 +97,8 @@ func (m *Model) departureOfPod(p *state.Pod, recorded string) NodeDisruption {
 		return NodeDisruption{Node: name, IsLost: true, Cause: fmt.Sprintf("Pod %s was evicted from node %s", p.Name, name)}
 	case p.IsTerminating():
 		return NodeDisruption{}
-	case heedsAnnouncement(p, node):
-		return NodeDisruption{Node: name, Cause: describeAnnouncement(node)}
+	case isAffectedByTermination(p, node):
+		return NodeDisruption{Node: name, Cause: describeTermination(node)}
 	case m.isDrained(p, recorded):
 		return NodeDisruption{Node: name, IsDrain: true}
 	default:
@@ -128,11 +128,11 @@ func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
 // deletion from a terminating node counts too, because Karpenter and NoExecute taints delete Pods instead of evicting
 // them.
 func finishesAfterEviction(p *state.Pod, node *corev1.Node) bool {
-	isDrivenOut := isEvicted(p) || p.IsDeletedExternally() && announcesEnd(node)
+	isDrivenOut := isEvicted(p) || p.IsDeletedExternally() && isNodeTerminating(node)
 	return isDrivenOut && p.HasBeenReady() && !p.IsFinished()
 }
 
-func announcesEnd(node *corev1.Node) bool {
+func isNodeTerminating(node *corev1.Node) bool {
 	return node != nil && (nodestate.IsShuttingDown(node) || nodestate.Notice(node) != nil)
 }
 
@@ -140,11 +140,11 @@ func announcesEnd(node *corev1.Node) bool {
 // shutting down. It is false for a new Pod that tolerates the taint, and so may have been scheduled after the notice.
 // If the kubelet rejects such Pods, each would otherwise get a replacement, one after another, without a recovery's
 // back-off.
-func heedsAnnouncement(p *state.Pod, node *corev1.Node) bool {
-	return announcesEnd(node) && !p.IsFinished() && (p.HasBeenReady() || Repels(node, p.Pod))
+func isAffectedByTermination(p *state.Pod, node *corev1.Node) bool {
+	return isNodeTerminating(node) && !p.IsFinished() && (p.HasBeenReady() || Repels(node, p.Pod))
 }
 
-func describeAnnouncement(node *corev1.Node) string {
+func describeTermination(node *corev1.Node) string {
 	if nodestate.IsShuttingDown(node) {
 		return fmt.Sprintf("node %s is shutting down", node.Name)
 	}
@@ -172,7 +172,7 @@ func Repels(node *corev1.Node, pod *corev1.Pod) bool {
 // not keep the Pod away.
 func (m *Model) NodesToAvoid(pod *corev1.Pod) (nodes []string) {
 	const most = 16 // The limit keeps the Pod's affinity small.
-	for _, name := range m.troubledNodes {
+	for _, name := range m.disruptedNodes {
 		if len(nodes) < most && !Repels(m.View.Nodes[name], pod) {
 			nodes = append(nodes, name)
 		}

@@ -30,13 +30,13 @@ func (g *Group) ClaimsQuota() bool {
 }
 
 // BlockedGangs returns the names of the group's gangs that are waiting for something other than capacity, such as the end of a backoff.
-func (g *Group) BlockedGangs() (held []string) {
+func (g *Group) BlockedGangs() (blocked []string) {
 	for _, o := range g.QuotaGangs {
 		if schedulers.APIOf(o).State(o).IsHeldBack {
-			held = append(held, o.GetName())
+			blocked = append(blocked, o.GetName())
 		}
 	}
-	return held
+	return blocked
 }
 
 // IsLosingQuota reports whether a role replica lacks Pods because its gang has lost its quota. The Pods may be gone

@@ -71,12 +71,12 @@ func selectorOf(versions, others []podVersion, byRole bool) string {
 
 // readRolloutAnalysis evaluates the Gateway's comparison of old and new Pods, and sets AnalyzedRevisions, Held and
 // HasSuspect.
-func (m *Model) readJudged(byRole bool) {
+func (m *Model) readRolloutAnalysis(byRole bool) {
 	if m.Spec.GatewayRef == nil {
 		return
 	}
-	judge := rolloutanalysis.Analyzer{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
-	failed, open := judge.Review(m.Status.JudgedRevisions)
+	analyzer := rolloutanalysis.Analyzer{HoldRolloutOn: m.Spec.GatewayRef.HoldRolloutOn, Report: m.Servers, Replica: m.replicaOfEntryPod, Now: m.Clock.Now}
+	failed, open := analyzer.Review(m.Status.JudgedRevisions)
 	outdated := m.outdatedVersions(byRole)
 	m.AnalyzedRevisions = m.lastingFailures(failed, outdated, byRole)
 	m.failing, m.Held = podreport.PodsOf(m.AnalyzedRevisions...), rolloutanalysis.FailureOf(m.AnalyzedRevisions, m.Update.Name) != nil
@@ -84,11 +84,11 @@ func (m *Model) readJudged(byRole bool) {
 	// Never compare a new version with Pods that fail requests, or those Pods could cause a rollback to be held.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
 	successors := m.successorsOf(old, byRole)
-	if m.Held || !judge.Compares() {
+	if m.Held || !analyzer.Compares() {
 		return
 	}
 	if open == nil || open.Revision != m.Update.Name {
-		open = judge.Open(m.Update.Name)
+		open = analyzer.Open(m.Update.Name)
 	}
 	if len(successors) > 0 {
 		open.PodSelector = selectorOf(successors, old, byRole)

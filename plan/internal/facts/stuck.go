@@ -58,22 +58,22 @@ func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 			late = append(late, pod)
 		}
 	}
-	ms, room := s.ModelServing, 0
+	ms, remaining := s.ModelServing, 0
 	for i := range ms.Spec.Template.Roles {
-		room += int(ptr.Deref(ms.Spec.Replicas, 1) * ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1))
+		remaining += int(ptr.Deref(ms.Spec.Replicas, 1) * ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1))
 	}
-	if len(late) == 0 || room == 0 {
+	if len(late) == 0 || remaining == 0 {
 		return stuck
 	}
 	slices.SortFunc(late, func(a, b *corev1.Pod) int {
 		return cmp.Or(a.DeletionTimestamp.Compare(b.DeletionTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})
-	stuck.Units, room = map[UnitName]bool{}, max(room, 2)
+	stuck.Units, remaining = map[UnitName]bool{}, max(remaining, 2)
 	for _, pod := range late {
 		unit, ok := UnitOf(ms.Name, pod)
-		if ok && !stuck.Units[unit] && room > 0 {
+		if ok && !stuck.Units[unit] && remaining > 0 {
 			stuck.Units[unit], stuck.Units[UnitName{Group: unit.Group}] = true, true
-			room--
+			remaining--
 		}
 		if stuck.Units[unit] {
 			stuck.Pods = append(stuck.Pods, pod)

@@ -12,7 +12,7 @@ import (
 type host struct {
 	// admitted lists the objects that may use the hosts, in the order of their arrival. Objects that the current
 	// decision admitted come last.
-	members []*claimant
+	admitted []*claimant
 	// owners caches the results of ownersOf.
 	owners map[string][]*claimant
 }
@@ -26,13 +26,13 @@ func admit(all []*claimant) *host {
 			c.Record = h.inferRecord(c)
 		}
 		if c.Record.Admitted {
-			h.members = append(h.members, c)
+			h.admitted = append(h.admitted, c)
 		}
 	}
-	for _, c := range slices.Clone(h.members) {
+	for _, c := range slices.Clone(h.admitted) {
 		if h.isRevoked(c) {
 			c.PreviousState = PreviousState{}
-			h.members = slices.DeleteFunc(h.members, func(m *claimant) bool { return m == c })
+			h.admitted = slices.DeleteFunc(h.admitted, func(m *claimant) bool { return m == c })
 			clear(h.owners)
 		}
 	}
@@ -57,8 +57,8 @@ func (c *claimant) hasRoute() bool { return len(c.Routed) > 0 }
 // names that it served under an earlier release, which compared only identical hosts.
 func (h *host) inferRecord(c *claimant) Record {
 	record := Record{Admitted: true, Models: c.Routed}
-	if i := slices.IndexFunc(h.members, func(m *claimant) bool { return m.Host == c.Host }); i >= 0 {
-		if first := h.members[i]; first.Namespace != c.Namespace && first.Allows(c.Namespace) {
+	if i := slices.IndexFunc(h.admitted, func(m *claimant) bool { return m.Host == c.Host }); i >= 0 {
+		if first := h.admitted[i]; first.Namespace != c.Namespace && first.Allows(c.Namespace) {
 			record.AdmittedBy = []types.UID{first.UID}
 		}
 	}
@@ -67,7 +67,7 @@ func (h *host) inferRecord(c *claimant) Record {
 
 // addIfAllowed admits a new object if the host's owners allow its namespace, and records which owners admitted it.
 func (h *host) addIfAllowed(c *claimant) {
-	if c.Record.Admitted || h.refusal(c) != nil {
+	if c.Record.Admitted || h.permissionConflict(c) != nil {
 		return
 	}
 	c.Record = Record{Admitted: true}
@@ -76,10 +76,10 @@ func (h *host) addIfAllowed(c *claimant) {
 			c.Record.AdmittedBy = append(c.Record.AdmittedBy, owner.UID)
 		}
 	}
-	if !slices.ContainsFunc(h.members, func(m *claimant) bool { return m.Host == c.Host }) {
+	if !slices.ContainsFunc(h.admitted, func(m *claimant) bool { return m.Host == c.Host }) {
 		clear(h.owners)
 	}
-	h.members = append(h.members, c)
+	h.admitted = append(h.admitted, c)
 }
 
 // isGuest reports whether the object was admitted by another object. It returns false for objects in the namespace that
@@ -116,7 +116,7 @@ func (h *host) admittedBy(c *claimant) []types.UID {
 
 // permissionConflict returns a NotAllowed conflict if an owner of the host does not allow the object's namespace, and
 // nil otherwise. With such a conflict, the object cannot get anything that it does not already have.
-func (h *host) refusal(c *claimant) *Conflict {
+func (h *host) permissionConflict(c *claimant) *Conflict {
 	for _, owner := range h.ownersOf(c.Host) {
 		if !owner.Allows(c.Namespace) {
 			return &Conflict{Kind: NotAllowed, Competitor: owner.rank}
@@ -133,7 +133,7 @@ func (h *host) ownersOf(name string) []*claimant {
 		return owners
 	}
 	seen := map[string]bool{}
-	for _, m := range h.members {
+	for _, m := range h.admitted {
 		if common := hostpattern.Narrower(name, m.Host); !seen[common] && hostpattern.Overlap(name, m.Host) {
 			seen[common] = true
 			if owner := h.ownerOf(common); !slices.Contains(owners, owner) {
@@ -149,7 +149,7 @@ func (h *host) ownersOf(name string) []*claimant {
 // guest if that namespace has left. At least one admitted object must cover the host. After an upgrade, two namespaces
 // can both count as first. The namespace with the narrower host then wins, because that host gets the requests.
 func (h *host) ownerOf(name string) *claimant {
-	covering := slices.DeleteFunc(slices.Clone(h.members), func(m *claimant) bool { return !hostpattern.Covers(m.Host, name) })
+	covering := slices.DeleteFunc(slices.Clone(h.admitted), func(m *claimant) bool { return !hostpattern.Covers(m.Host, name) })
 	var first *claimant
 	for _, m := range covering {
 		isNarrowest := first == nil || first.isWiderThan(m)

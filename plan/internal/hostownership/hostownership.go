@@ -115,33 +115,33 @@ func Allocate(claims []HostClaim, own int) Allocation {
 		all[i] = &claimant{claims[i], i}
 	}
 	h, self := admit(all), all[own]
-	refusal := h.refusal(self)
+	notAllowed := h.permissionConflict(self)
 	if !self.Record.Admitted {
 		// If the host has a default already, report that. Asking the owner for permission would not help a second default.
-		if i := slices.IndexFunc(h.members, (*claimant).isDefault); i >= 0 && self.isDefault() {
-			return Allocation{Conflict: &Conflict{Taken, h.members[i].rank, Default}}
+		if i := slices.IndexFunc(h.admitted, (*claimant).isDefault); i >= 0 && self.isDefault() {
+			return Allocation{Conflict: &Conflict{Taken, h.admitted[i].rank, Default}}
 		}
-		return Allocation{Conflict: refusal}
+		return Allocation{Conflict: notAllowed}
 	}
-	share := Allocation{Record: Record{Admitted: true, AdmittedBy: h.admittedBy(self)}, Leaving: h.leaving(self)}
-	share.AwaitsRoute = len(share.Leaving) > 0
+	allocation := Allocation{Record: Record{Admitted: true, AdmittedBy: h.admittedBy(self)}, Leaving: h.leaving(self)}
+	allocation.AwaitsRoute = len(allocation.Leaving) > 0
 	for _, name := range self.Wants {
-		conflict := refusal
-		if refusal == nil || self.priorityFor(name) > wanted {
+		conflict := notAllowed
+		if notAllowed == nil || self.priorityFor(name) > wanted {
 			conflict = h.conflictOver(self, name)
 		}
 		switch {
 		case conflict == nil:
-			share.Record.Models = append(share.Record.Models, name)
+			allocation.Record.Models = append(allocation.Record.Models, name)
 		case conflict.Kind == StandsBy, conflict.Kind == AboutToShare:
-			share.Record.Standby = append(share.Record.Standby, name)
-			share.AwaitsRoute = share.AwaitsRoute || conflict.Kind == AboutToShare
+			allocation.Record.Standby = append(allocation.Record.Standby, name)
+			allocation.AwaitsRoute = allocation.AwaitsRoute || conflict.Kind == AboutToShare
 		}
-		if share.Conflict == nil {
-			share.Conflict = conflict
+		if allocation.Conflict == nil {
+			allocation.Conflict = conflict
 		}
 	}
-	return share
+	return allocation
 }
 
 func (c *claimant) isDefault() bool { return c.wants(Default) }

@@ -72,19 +72,19 @@ func (h *host) conflictOver(self *claimant, name string) *Conflict {
 			winners = append(winners, c)
 		}
 	}
-	return h.refusal(self)
+	return h.permissionConflict(self)
 }
 
 // candidates returns the admitted objects that compete for a model name, with the strongest first.
 func (h *host) candidates(self *claimant, name string) (candidates []candidate) {
-	for _, m := range h.members {
+	for _, m := range h.admitted {
 		// An object on a wider host may have lost to an object that is not among these claims. It would then block the
 		// name forever.
 		lostElsewhere := m.Refused && m.isWiderThan(self)
 		switch p := m.priorityFor(name); {
 		case p > wanted:
 			candidates = append(candidates, candidate{m, p})
-		case p == none, lostElsewhere, h.refusal(m) != nil:
+		case p == none, lostElsewhere, h.permissionConflict(m) != nil:
 			continue
 		case h.isLeaving(m.Namespace, name):
 			// A single change moved the name between two objects in a namespace, so no plan could record this object as
@@ -103,7 +103,7 @@ func (h *host) candidates(self *claimant, name string) (candidates []candidate) 
 // isLeaving reports whether an admitted object in the namespace has removed a model name from its spec, but still has
 // that name in its HTTPRoute.
 func (h *host) isLeaving(namespace, name string) bool {
-	return slices.ContainsFunc(h.members, func(m *claimant) bool {
+	return slices.ContainsFunc(h.admitted, func(m *claimant) bool {
 		return m.Namespace == namespace && m.routes(name) && !m.wants(name)
 	})
 }
@@ -130,8 +130,8 @@ func (h *host) conflictWithWinners(c candidate, name string, winners []candidate
 	}
 	isNewDefault := name == Default && (c.priority == wanted || c.priority == standby)
 	if conflict == nil && isNewDefault {
-		if i := slices.IndexFunc(h.members, c.wouldHide); i >= 0 {
-			return &Conflict{HidesModels, h.members[i].rank, name}
+		if i := slices.IndexFunc(h.admitted, c.wouldHide); i >= 0 {
+			return &Conflict{HidesModels, h.admitted[i].rank, name}
 		}
 	}
 	return conflict
@@ -159,7 +159,7 @@ func (h *host) leaving(self *claimant) (names []string) {
 		servesIt := func(m *claimant) bool {
 			return m.Namespace == self.Namespace && m.Host == self.Host && m.wants(name) && m.routes(name)
 		}
-		if isGivenUp && slices.ContainsFunc(h.members, isSuccessor) && !slices.ContainsFunc(h.members, servesIt) {
+		if isGivenUp && slices.ContainsFunc(h.admitted, isSuccessor) && !slices.ContainsFunc(h.admitted, servesIt) {
 			names = append(names, name)
 		}
 	}
@@ -176,7 +176,7 @@ func (h *host) isAboutToServe(m *claimant, name string) bool {
 	}
 	// An object that has not been planned since it asked for the name has no record of the name, and does not report a
 	// conflict over it either.
-	return (!m.Refused || m.ChangedSinceRefusal) && h.refusal(m) == nil
+	return (!m.Refused || m.ChangedSinceRefusal) && h.permissionConflict(m) == nil
 }
 
 // allRequests is the routedWeight for a model name that an HTTPRoute matches without a traffic weight.

@@ -49,22 +49,22 @@ func Read(conditions []metav1.Condition, report *podreport.Report, now time.Time
 
 // Of returns the state that the Gateway reported for a Pod's server. Without a result, every server counts as healthy
 // and idle.
-func (s *Query) Of(pod *corev1.Pod) demand.ServerState {
-	if s.IsEmpty() {
+func (q *Query) Of(pod *corev1.Pod) demand.ServerState {
+	if q.IsEmpty() {
 		return demand.ServerState{}
 	}
-	return s.servers[podreport.Key(pod)]
+	return q.servers[podreport.Key(pod)]
 }
 
 // IsEmpty reports whether no server is known to be unresponsive or busy.
-func (s *Query) IsEmpty() bool { return len(s.servers) == 0 }
+func (q *Query) IsEmpty() bool { return len(q.servers) == 0 }
 
 // RequestCondition returns the ScaleDownPending condition, which asks the Gateway to report the load of the model's
 // servers.
-func (s *Query) RequestCondition(generation int64) metav1.Condition {
+func (q *Query) RequestCondition(generation int64) metav1.Condition {
 	return metav1.Condition{
 		Type: podreport.ConditionScaleDownPending, Status: metav1.ConditionTrue, Reason: "WaitingForGateway",
 		Message:            "waiting for the Gateway to report which replicas are unresponsive and which are the least busy",
-		ObservedGeneration: generation, LastTransitionTime: metav1.NewTime(s.asked),
+		ObservedGeneration: generation, LastTransitionTime: metav1.NewTime(q.asked),
 	}
 }

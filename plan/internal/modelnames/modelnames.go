@@ -28,9 +28,9 @@ func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing
 
 // Carrier passes ServedRevisions to package route inside a released API type. That type embeds Carrier, and so does not
 // gain any exported name.
-type Carrier struct{ lineup ServedRevisions }
+type Carrier struct{ revisions ServedRevisions }
 
-func (c *Carrier) carried() *ServedRevisions { return &c.lineup }
+func (c *Carrier) carried() *ServedRevisions { return &c.revisions }
 
 // ServedRevisionsIn returns a pointer to the ServedRevisions in a value that embeds a Carrier.
 func ServedRevisionsIn(value interface{ carried() *ServedRevisions }) *ServedRevisions {

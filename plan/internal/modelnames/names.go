@@ -45,13 +45,13 @@ type servedRevision struct {
 // matches the spec. It calls namesOf once for each revision.
 func NewServedRevisions[T comparable](newest T, replicas []Replica[T], namesOf func(T) engine.Names) (l ServedRevisions) {
 	var revisions []T
-	var members []servedRevision
+	var served []servedRevision
 	for _, r := range append([]Replica[T]{{Revision: newest}}, replicas...) {
 		if !slices.Contains(revisions, r.Revision) {
 			names := namesOf(r.Revision)
-			revisions, members, l.all = append(revisions, r.Revision), append(members, servedRevision{Names: names}), append(l.all, names)
+			revisions, served, l.all = append(revisions, r.Revision), append(served, servedRevision{Names: names}), append(l.all, names)
 		}
-		m := &members[slices.Index(revisions, r.Revision)]
+		m := &served[slices.Index(revisions, r.Revision)]
 		if r.IsWanted {
 			m.wanted++
 		}
@@ -60,13 +60,13 @@ func NewServedRevisions[T comparable](newest T, replicas []Replica[T], namesOf f
 		}
 		m.hasServed = m.hasServed || r.IsAvailable || r.HasServed
 	}
-	l.newest, l.earlier = members[0], members[1:]
+	l.newest, l.earlier = served[0], served[1:]
 	return l
 }
 
 // AddWithoutReplicas adds the model names of a revision that has no replicas. They are used only to determine which
 // names the other revisions lack.
-func (l *ServedRevisions) AddWithoutReplicas(names engine.Names) { l.all = append(l.all, names) }
+func (s *ServedRevisions) AddWithoutReplicas(names engine.Names) { s.all = append(s.all, names) }
 
 // Route contains the model names that a model's spec asks for, and the names that its HTTPRoute currently matches.
 type Route struct {
@@ -85,19 +85,19 @@ type Route struct {
 
 // Names returns the names that the route must keep although the spec has dropped them, and the model name to which each
 // alias resolves. For each name, the first matching case below applies.
-func (l ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliases) {
+func (s ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliases) {
 	aliases = routerules.Aliases{}
 	for _, name := range slices.Concat(r.Models, r.Aliases, r.Dropped, r.Routed) {
 		stoodFor := r.RoutedAliases[name]
 		stays, standsFor := false, ""
 		switch {
-		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !l.allLack(cmp.Or(stoodFor, name), l.earlierThatHaveServed()...):
+		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !s.allLack(cmp.Or(stoodFor, name), s.earlierThatHaveServed()...):
 			// The edit has not reached any Pod yet, so a name that the old Pods serve stays as it is.
 			stays, standsFor = true, stoodFor
 		case slices.Contains(r.Dropped, name):
-			stays = l.isRenamed(name, r.Models)
+			stays = s.isRenamed(name, r.Models)
 		case slices.Contains(r.Models, name):
-			if stoodFor != "" && l.awaitsFirstPod(name) {
+			if stoodFor != "" && s.awaitsFirstPod(name) {
 				standsFor = name // An alias has become a model name. As an alias of itself, it reaches the old Pods under the name that they know.
 			}
 		case slices.Contains(r.Aliases, name), stoodFor == name:
@@ -118,10 +118,10 @@ func (l ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 
 // earlierThatHaveServed returns the earlier revisions that have a replica which has served. If there are none, as when
 // the model is scaled to zero, it returns all earlier revisions.
-func (l ServedRevisions) earlierThatHaveServed() []servedRevision {
-	proven := slices.DeleteFunc(slices.Clone(l.earlier), func(m servedRevision) bool { return !m.hasServed })
+func (s ServedRevisions) earlierThatHaveServed() []servedRevision {
+	proven := slices.DeleteFunc(slices.Clone(s.earlier), func(m servedRevision) bool { return !m.hasServed })
 	if len(proven) == 0 {
-		return l.earlier
+		return s.earlier
 	}
 	return proven
 }
@@ -129,24 +129,24 @@ func (l ServedRevisions) earlierThatHaveServed() []servedRevision {
 // isRenamed reports whether an earlier revision serves a dropped name instead of one of the new names in models.
 // Without the old name, that revision's Pods could not serve any request. In contrast, a name that was simply removed
 // leaves the route at once.
-func (l ServedRevisions) isRenamed(dropped string, models []string) bool {
-	return slices.ContainsFunc(l.earlier, func(m servedRevision) bool {
-		isNew := func(model string) bool { return m.MayLack(model, l.newest.Names) && !l.newest.Refuses(model) }
+func (s ServedRevisions) isRenamed(dropped string, models []string) bool {
+	return slices.ContainsFunc(s.earlier, func(m servedRevision) bool {
+		isNew := func(model string) bool { return m.MayLack(model, s.newest.Names) && !s.newest.Refuses(model) }
 		return m.Lists(dropped) && slices.ContainsFunc(models, isNew)
 	})
 }
 
 // awaitsFirstPod reports whether a model name is new in the spec's revision, and no Pod of that revision is serving
 // yet.
-func (l ServedRevisions) awaitsFirstPod(name string) bool {
-	return !l.NewestServes && l.newest.Lists(name) && l.anyMayLack(name, l.earlier...)
+func (s ServedRevisions) awaitsFirstPod(name string) bool {
+	return !s.NewestServes && s.newest.Lists(name) && s.anyMayLack(name, s.earlier...)
 }
 
-func (l ServedRevisions) anyMayLack(name string, members ...servedRevision) bool {
-	return slices.ContainsFunc(members, func(m servedRevision) bool { return m.MayLack(name, l.all...) })
+func (s ServedRevisions) anyMayLack(name string, revisions ...servedRevision) bool {
+	return slices.ContainsFunc(revisions, func(m servedRevision) bool { return m.MayLack(name, s.all...) })
 }
 
 // allLack reports whether none of the given revisions serves a model name. It returns false if no revisions are given.
-func (l ServedRevisions) allLack(name string, members ...servedRevision) bool {
-	return len(members) > 0 && !slices.ContainsFunc(members, func(m servedRevision) bool { return !m.Lacks(name, l.all...) })
+func (s ServedRevisions) allLack(name string, revisions ...servedRevision) bool {
+	return len(revisions) > 0 && !slices.ContainsFunc(revisions, func(m servedRevision) bool { return !m.Lacks(name, s.all...) })
 }

@@ -9,14 +9,14 @@ import (
 
 // Split returns the name lists for status.nameSplit: the routed names that only some of the model's revisions serve. It
 // returns nil if no name depends on which revision a replica has.
-func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
+func (s ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatus {
 	var split workloadv1alpha1.NameSplitStatus
 	for _, name := range routed {
-		knowsIt := func(m servedRevision) bool { return !l.anyMayLack(name, m) }
+		knowsIt := func(m servedRevision) bool { return !s.anyMayLack(name, m) }
 		switch {
-		case !knowsIt(l.newest) && slices.ContainsFunc(l.earlier, knowsIt):
+		case !knowsIt(s.newest) && slices.ContainsFunc(s.earlier, knowsIt):
 			split.Earlier = append(split.Earlier, name)
-		case knowsIt(l.newest) && l.anyMayLack(name, l.earlier...):
+		case knowsIt(s.newest) && s.anyMayLack(name, s.earlier...):
 			// An earlier canary may serve the name too, but the update revision will take over that canary's replicas.
 			split.Update = append(split.Update, name)
 		}
@@ -29,13 +29,13 @@ func (l ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatu
 
 // FindUnserved returns a message about the first routed name that no wanted replica serves or, failing that, that no
 // available replica serves. It returns "" if there is no such name.
-func (l ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
+func (s ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
 	firstUnknown := func(replicas func(servedRevision) int) int {
-		members := slices.DeleteFunc(append([]servedRevision{l.newest}, l.earlier...), func(m servedRevision) bool { return replicas(m) == 0 })
-		return slices.IndexFunc(routed, func(name string) bool { return l.allLack(name, members...) })
+		revisions := slices.DeleteFunc(append([]servedRevision{s.newest}, s.earlier...), func(m servedRevision) bool { return replicas(m) == 0 })
+		return slices.IndexFunc(routed, func(name string) bool { return s.allLack(name, revisions...) })
 	}
 	if i := firstUnknown(func(m servedRevision) int { return m.wanted }); i >= 0 {
-		return l.whyUnwanted(routed[i], isPaused)
+		return s.whyUnwanted(routed[i], isPaused)
 	}
 	// A model can be Ready while some of its replicas are unavailable, such as the surge of a paused rollout.
 	if i := firstUnknown(func(m servedRevision) int { return m.available }); i >= 0 {
@@ -44,28 +44,28 @@ func (l ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
 	return ""
 }
 
-func (l ServedRevisions) whyUnwanted(name string, isPaused bool) string {
-	wayOut := "add replicas, or lower the partition"
+func (s ServedRevisions) whyUnwanted(name string, isPaused bool) string {
+	remedy := "add replicas, or lower the partition"
 	if isPaused {
-		wayOut = "resume the rollout"
+		remedy = "resume the rollout"
 	}
 	switch {
-	case !l.allLack(name, l.newest):
-		return fmt.Sprintf("no Pod serves the new model name %q, because all replicas are kept at an earlier revision: %s", name, wayOut)
-	case len(l.earlier) > 0 && !l.allLack(name, l.earlier...):
-		return fmt.Sprintf("no Pod serves the previous model name %q, so requests for it fail; no replica is at that revision: make the name an alias, or %s", name, wayOut)
+	case !s.allLack(name, s.newest):
+		return fmt.Sprintf("no Pod serves the new model name %q, because all replicas are kept at an earlier revision: %s", name, remedy)
+	case len(s.earlier) > 0 && !s.allLack(name, s.earlier...):
+		return fmt.Sprintf("no Pod serves the previous model name %q, so requests for it fail; no replica is at that revision: make the name an alias, or %s", name, remedy)
 	default:
-		return l.FindRefused(name)
+		return s.FindRefused(name)
 	}
 }
 
 // FindRefused returns a message, including the fix, about the first of the model names that the spec's engine would
 // reject. It returns "" if there is no such name.
-func (l ServedRevisions) FindRefused(models ...string) string {
-	i := slices.IndexFunc(models, l.newest.Refuses)
+func (s ServedRevisions) FindRefused(models ...string) string {
+	i := slices.IndexFunc(models, s.newest.Refuses)
 	if i < 0 {
 		return ""
 	}
 	return fmt.Sprintf("no Pod serves the name %q in gatewayRef.models, so requests for it fail; the engine serves the model as %q: "+
-		"list that name first in models and move %[1]q to gatewayRef.aliases, or add the name to --served-model-name or --lora-modules", models[i], l.newest.Base[0])
+		"list that name first in models and move %[1]q to gatewayRef.aliases, or add the name to --served-model-name or --lora-modules", models[i], s.newest.Base[0])
 }

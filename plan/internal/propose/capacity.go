@@ -26,8 +26,8 @@ type reservation struct {
 func findReservation(o *outcome) reservation {
 	res := reservation{since: o.Clock.Now}
 	for _, g := range o.Groups {
-		at, claims := claimsNodes(o, g)
-		if !claims {
+		at, waits := awaitsOwnNodes(o, g)
+		if !waits {
 			continue
 		}
 		res.groups = append(res.groups, g.Name)
@@ -61,18 +61,18 @@ func (res *reservation) wouldTake(p *state.Pod) bool {
 // awaitsOwnNodes reports whether, and since when, a group is waiting to get back the nodes that it ran on. The
 // reservation ends at the progress deadline. After a failure, it ends as soon as the recreated Pods turn out not to
 // fit, because the nodes are then lost.
-func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
+func awaitsOwnNodes(o *outcome, g *arbiter.Group) (since time.Time, waits bool) {
 	if !g.Wanted || o.StaysAvailable(g) || freesOnlyLostNodes(o, g) {
 		return since, false
 	}
-	lacks, noRoom := lacksNodes(o, g)
+	lacks, noCapacity := lacksNodes(o, g)
 	if !lacks {
 		return since, false
 	}
 	if o.ReservesNodes(g.Replacement) {
 		return g.Replacement.Time.Time, true
 	}
-	if noRoom {
+	if noCapacity {
 		return since, false
 	}
 	since = lastFailure(g)
@@ -92,13 +92,13 @@ func freesOnlyLostNodes(o *outcome, g *arbiter.Group) bool {
 // lacksNodes examines a group's non-optional role replicas. lacks is true if one of them is unscheduled or is being
 // deleted. noCapacity is true if the scheduler also finds no capacity for it, although the group has no terminating
 // Pods.
-func lacksNodes(o *outcome, g *arbiter.Group) (lacks, noRoom bool) {
+func lacksNodes(o *outcome, g *arbiter.Group) (lacks, noCapacity bool) {
 	for r := range g.WantedReplicas() {
 		if r.Priority != target.Optional && (!facts.IsScheduled(r.Replica) || g.Gone(r.Replica)) {
-			lacks, noRoom = true, noRoom || g.TerminatingPods == 0 && o.WaitsForNodes(r.Replica)
+			lacks, noCapacity = true, noCapacity || g.TerminatingPods == 0 && o.WaitsForNodes(r.Replica)
 		}
 	}
-	return lacks, noRoom
+	return lacks, noCapacity
 }
 
 func lastFailure(g *arbiter.Group) time.Time {

@@ -85,16 +85,16 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 
 // likeliestDeleted returns the incomplete replicas of a role that most likely lost a Pod to another client's deletion.
 // had is the role's previous status. has is the number of its replicas that are complete now or were evicted.
-func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []quotaClaim) {
-	var claims []quotaClaim
+func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []incompleteReplica) {
+	var candidates []incompleteReplica
 	var units []recovery.Incomplete
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
-		if c := (quotaClaim{g, r}); r.Role == had.Name && mayHaveLostPod(o, g, r.Replica) {
+		if c := (incompleteReplica{g, r}); r.Role == had.Name && mayHaveLostPod(o, g, r.Replica) {
 			// A rollout that begins in this plan has no previous replica count yet, and its surge must not be mistaken
 			// for the replica that lost a Pod.
 			isAdded := r.Surge || r.Position >= previous
-			claims, units = append(claims, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
+			candidates, units = append(candidates, c), append(units, describeIncomplete(r.Replica, !g.HasPods(), isAdded || c.mayBeWithheld(o)))
 		}
 	}
 	// An unwanted replica does not need recovery, but it might be the replica that lost a Pod. Counting it avoids blaming another
@@ -107,8 +107,8 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 		}
 	}
 	for _, i := range recovery.FindDeleted(int(had.Replicas), has, units) {
-		if i < len(claims) && (len(units) <= int(had.Replicas)-has || !claims[i].mayBeWithheld(o)) {
-			deleted = append(deleted, claims[i])
+		if i < len(candidates) && (len(units) <= int(had.Replicas)-has || !candidates[i].mayBeWithheld(o)) {
+			deleted = append(deleted, candidates[i])
 		}
 	}
 	return deleted
@@ -128,10 +128,10 @@ func describeIncomplete(r *state.Replica, isGroupEmpty, isNew bool) recovery.Inc
 
 // mayBeWithheld reports whether a role replica might have no Pods only because other replicas needed the capacity or
 // the quota.
-func (c quotaClaim) mayBeWithheld(o *outcome) bool {
+func (r incompleteReplica) mayBeWithheld(o *outcome) bool {
 	wasScarce := len(o.Status.Groups)+len(o.Status.Recoveries) > 0 || o.QuotaExceeded
-	yields := o.QuotaExceeded || c.r.Priority == target.Optional || o.Unproven.IsAtRisk(c.g.Group)
-	return wasScarce && yields && !c.r.HasPods()
+	yields := o.QuotaExceeded || r.r.Priority == target.Optional || o.Unproven.IsAtRisk(r.g.Group)
+	return wasScarce && yields && !r.r.HasPods()
 }
 
 // lastRecovery returns when a role replica was last recreated after a failure, or the zero time if it has no recovery

@@ -50,7 +50,7 @@ var (
 	// budgets.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs, move}
 	// Chosen lists the proposers whose deletions Gangway makes at its own discretion, such as the steps of a rollout.
-	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, room, additional, regroup, reschedule, quota, strays, stuck}
+	Chosen = []arbiter.Proposer{rollout, unblock, oldGangs, escalation, reserveCapacity, additional, regroup, reschedule, quota, strays, stuck}
 )
 
 type (
@@ -252,7 +252,7 @@ func escalation(o *outcome) (all []proposal) {
 // reserveCapacity keeps the nodes that a rollout or a failure frees for the groups that ran on them. The scheduler
 // would give those nodes to any pending Pod. Replicas that must yield are therefore deleted if they have a competing
 // pending Pod, and get no new Pods.
-func room(o *outcome) (all []proposal) {
+func reserveCapacity(o *outcome) (all []proposal) {
 	res := findReservation(o)
 	if len(res.groups) == 0 {
 		return nil
@@ -327,7 +327,7 @@ func reschedule(o *outcome) (all []proposal) {
 // has rejected a Pod, it also proposes to delete one incomplete gang or optional replica that has never been Ready.
 func quota(o *outcome) (all []proposal) {
 	releases := o.QuotaExceeded
-	for _, c := range slices.Backward(outrankedClaims(o)) {
+	for _, c := range slices.Backward(outrankedReplicas(o)) {
 		all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonQuota, Group: c.g, Replica: c.r})
 		if releases && c.holdsQuotaInVain(o) {
 			p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonQuota, Group: c.g}

@@ -20,27 +20,29 @@ import (
 // is complete or the quota no longer rejects Pods, and each release leaves one fewer that can release quota.
 
 // incompleteReplica is a role replica that lacks Pods, together with its group.
-type quotaClaim struct {
+type incompleteReplica struct {
 	g *arbiter.Group
 	r *target.Replica
 }
 
-func (c quotaClaim) isEssential() bool { return c.r.Priority != target.Optional }
-func (c quotaClaim) hasServed() bool   { return slices.ContainsFunc(c.r.Pods, (*state.Pod).HasBeenReady) }
+func (r incompleteReplica) isEssential() bool { return r.r.Priority != target.Optional }
+func (r incompleteReplica) hasServed() bool {
+	return slices.ContainsFunc(r.r.Pods, (*state.Pod).HasBeenReady)
+}
 
 // rank returns the replica's priority for quota, where lower is better. Replicas that the model has lost come first,
 // then the replicas that gangs need to start, and optional replicas last.
-func (c quotaClaim) rank() int {
+func (r incompleteReplica) rank() int {
 	switch {
-	case c.isEssential() && (len(c.g.Recovery.Records) > 0 || c.g.HasServed()):
+	case r.isEssential() && (len(r.g.Recovery.Records) > 0 || r.g.HasServed()):
 		return 0
-	case !lastRecovery(c.g, c.r).IsZero():
+	case !lastRecovery(r.g, r.r).IsZero():
 		return 1
-	case c.isEssential() && c.g.Replacement != nil:
+	case r.isEssential() && r.g.Replacement != nil:
 		return 2
-	case c.isEssential():
+	case r.isEssential():
 		return 3
-	case c.r.ActivePods > 0:
+	case r.r.ActivePods > 0:
 		return 4
 	default:
 		return 5
@@ -49,26 +51,26 @@ func (c quotaClaim) rank() int {
 
 // outrankedReplicas returns the role replicas whose missing Pods must not be created yet, because other replicas have a
 // higher priority for quota.
-func outrankedClaims(o *outcome) []quotaClaim {
-	var claims []quotaClaim
+func outrankedReplicas(o *outcome) []incompleteReplica {
+	var replicas []incompleteReplica
 	lacking := map[*arbiter.Group]bool{}
 	for g, r := range o.KeptReplicas() {
-		if c := (quotaClaim{g, r}); o.GetsPods(g, r) {
-			claims = append(claims, c)
+		if c := (incompleteReplica{g, r}); o.GetsPods(g, r) {
+			replicas = append(replicas, c)
 			if c.isEssential() {
 				lacking[g] = true
 			}
 		}
 	}
-	if len(claims) > 0 && o.QuotaExceeded {
-		best := slices.MinFunc(claims, func(a, b quotaClaim) int { return a.rank() - b.rank() })
-		return slices.DeleteFunc(claims, func(c quotaClaim) bool { return c == best || c.g == best.g && c.isEssential() })
+	if len(replicas) > 0 && o.QuotaExceeded {
+		best := slices.MinFunc(replicas, func(a, b incompleteReplica) int { return a.rank() - b.rank() })
+		return slices.DeleteFunc(replicas, func(c incompleteReplica) bool { return c == best || c.g == best.g && c.isEssential() })
 	}
 	if hasRejectedPods(o) {
 		return nil
 	}
 	// The groups' Pods are created in parallel, so optional replicas wait if another group lacks essential Pods.
-	return slices.DeleteFunc(claims, func(c quotaClaim) bool {
+	return slices.DeleteFunc(replicas, func(c incompleteReplica) bool {
 		noOtherGroupLacks := len(lacking) == 0 || len(lacking) == 1 && lacking[c.g]
 		return c.isEssential() || noOtherGroupLacks
 	})
@@ -84,13 +86,13 @@ func hasRejectedPods(o *outcome) bool {
 // holdsQuotaInVain reports whether an optional replica uses quota only for Pods that were never Ready. For a
 // non-optional replica, it checks the whole gang. It returns false if deleting those Pods would change their revision
 // against the user's intent.
-func (c quotaClaim) holdsQuotaInVain(o *outcome) bool {
+func (r incompleteReplica) holdsQuotaInVain(o *outcome) bool {
 	switch {
-	case !c.g.Due && !o.IsRecreatedUnchanged(c.g.Group):
+	case !r.g.Due && !o.IsRecreatedUnchanged(r.g.Group):
 		return false
-	case c.isEssential():
-		return c.g.ActivePods > 0 && !c.g.HasServed()
+	case r.isEssential():
+		return r.g.ActivePods > 0 && !r.g.HasServed()
 	default:
-		return c.r.ActivePods > 0 && !c.hasServed()
+		return r.r.ActivePods > 0 && !r.hasServed()
 	}
 }

@@ -19,15 +19,15 @@ import (
 )
 
 // noCapacityReasons lists the problem reasons of a group whose Pods the scheduler or its queue does not place.
-var refusalsOfRoom = []string{
+var noCapacityReasons = []string{
 	workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable,
 	workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, workloadv1alpha1.ReasonWaitingForQuota,
 }
 
 // lacksCapacity reports whether a problem means that the scheduler or a queue cannot place a group's Pods. It returns
 // false for Pods that the scheduler has not looked at, because free capacity would not help them.
-func isRefusal(p podproblem.Problem) bool {
-	return slices.Contains(refusalsOfRoom, p.Reason) && p.Cause != podproblem.IgnoredByScheduler
+func lacksCapacity(p podproblem.Problem) bool {
+	return slices.Contains(noCapacityReasons, p.Reason) && p.Cause != podproblem.IgnoredByScheduler
 }
 
 // schedulerCheck is the delay before rechecking a group that the scheduler has neither placed nor rejected. Package
@@ -40,31 +40,31 @@ func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 	if !modelinfo.UsesSwapping(o.View.Route.ScaleToZero) || o.Pool.Wanted == 0 {
 		return
 	}
-	var verdict swapstartup.Analysis
+	var analysis swapstartup.Analysis
 	if !slices.ContainsFunc(o.Groups, o.Serves) {
 		last := ptr.Deref(o.Status.Turn, workloadv1alpha1.TurnStatus{})
-		verdict = swapstartup.Analyze(last.Start, observeStart(o, in), o.Clock)
+		analysis = swapstartup.Analyze(last.Start, observeStartup(o, in), o.Clock)
 	}
-	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: verdict.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
-	in.Asleep = new(verdict.Describe(*in.Asleep))
+	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: analysis.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
+	in.Asleep = new(analysis.Describe(*in.Asleep))
 	if swapstartup.CannotStart(*in.Asleep) != swapstartup.CannotStart(o.Status.Conditions...) {
 		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may scale to zero depends on the reason in the stored status.
 	}
 }
 
-func observeStart(o *arbiter.Outcome, in *status.Input) swapstartup.Observed {
+func observeStartup(o *arbiter.Outcome, in *status.Input) swapstartup.Observed {
 	seen := swapstartup.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
 	problems := Problems(*in)
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool
 	for _, g := range groups {
-		seen.Pods, seen.FreesCapacity = append(seen.Pods, startingPods(g)...), seen.FreesCapacity || freesRoom(g)
+		seen.Pods, seen.FreesCapacity = append(seen.Pods, startingPods(g)...), seen.FreesCapacity || freesCapacity(g)
 		isComplete, isPlaced := requiredPods(g)
 		anyComplete = anyComplete || isComplete
 		switch {
 		case isPlaced:
 			seen.IsPlaced = true
-		case isRefusal(problems[g.Name]), !isComplete && o.QuotaExceeded:
+		case lacksCapacity(problems[g.Name]), !isComplete && o.QuotaExceeded:
 			anyRefused = true
 		case isComplete:
 			anyUndecided = true
@@ -92,8 +92,8 @@ func hasAllPods(o *arbiter.Outcome, groups []*arbiter.Group) bool {
 // startingGroups returns the groups whose startup is analyzed. While a replacement replica lacks capacity, it omits the
 // groups that cannot serve because they lost a node. Those groups neither load the model nor free capacity that it
 // could use, so the replacement counts as the model's first replica.
-func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) (groups []*arbiter.Group, hasRefusedStandIn bool) {
-	if !isStandInRefused(o, problems) {
+func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) (groups []*arbiter.Group, hasBlockedReplacement bool) {
+	if !replacementLacksCapacity(o, problems) {
 		return o.Groups, false
 	}
 	return slices.DeleteFunc(slices.Clone(o.Groups), func(g *arbiter.Group) bool { return isStranded(o, g) }), true
@@ -101,9 +101,9 @@ func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) 
 
 // replacementLacksCapacity reports whether the scheduler finds no capacity for the replacement of a group or a role
 // replica.
-func isStandInRefused(o *arbiter.Outcome, problems map[string]podproblem.Problem) bool {
+func replacementLacksCapacity(o *arbiter.Outcome, problems map[string]podproblem.Problem) bool {
 	for _, g := range o.Groups {
-		if g.IsPendingReplacement() && isRefusal(problems[g.Name]) {
+		if g.IsPendingReplacement() && lacksCapacity(problems[g.Name]) {
 			return true
 		}
 		for r := range g.WantedReplicas() {
@@ -136,7 +136,7 @@ func startingPods(g *arbiter.Group) (pods []*state.Pod) {
 	return slices.DeleteFunc(pods, (*state.Pod).IsTerminating)
 }
 
-func freesRoom(g *arbiter.Group) bool {
+func freesCapacity(g *arbiter.Group) bool {
 	for r, p := range g.AllPods() {
 		if facts.HasNode(p) && (p.IsTerminating() || g.Gone(r)) {
 			return true

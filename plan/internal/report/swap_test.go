@@ -21,14 +21,14 @@ func TestOnlyTheCauseTellsThatASchedulerIgnoresPods(t *testing.T) {
 
 	ignored := problem()
 	ignored.Message = "reworded"
-	if ignored.Reason != workloadv1alpha1.ReasonUnschedulable || isRefusal(ignored) {
+	if ignored.Reason != workloadv1alpha1.ReasonUnschedulable || lacksCapacity(ignored) {
 		t.Errorf("a Pod that no scheduler has looked at has the problem %+v, which must not count as a lack of capacity", ignored)
 	}
 
 	pod.Status.Conditions = []corev1.PodCondition{{
 		Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: `plugin "a" has not processed node b`,
 	}}
-	if refused := problem(); !isRefusal(refused) {
+	if refused := problem(); !lacksCapacity(refused) {
 		t.Errorf("the problem %+v does not count as a lack of capacity", refused)
 	}
 }

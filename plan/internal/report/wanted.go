@@ -71,15 +71,15 @@ type ordinalsBy[K comparable] struct {
 	ordinals map[K][]int
 }
 
-func (c *ordinalsBy[K]) add(key K, ordinal int) {
-	if c.ordinals == nil {
-		c.ordinals = map[K][]int{}
+func (b *ordinalsBy[K]) add(key K, ordinal int) {
+	if b.ordinals == nil {
+		b.ordinals = map[K][]int{}
 	}
-	if c.ordinals[key] == nil {
-		c.keys = append(c.keys, key)
+	if b.ordinals[key] == nil {
+		b.keys = append(b.keys, key)
 	}
-	c.ordinals[key] = append(c.ordinals[key], ordinal)
+	b.ordinals[key] = append(b.ordinals[key], ordinal)
 }
 
 // ranges formats a key's ordinals like a Linux CPU list, such as "0-2,5".
-func (c *ordinalsBy[K]) ranges(key K) string { return cpuset.New(c.ordinals[key]...).String() }
+func (b *ordinalsBy[K]) ranges(key K) string { return cpuset.New(b.ordinals[key]...).String() }

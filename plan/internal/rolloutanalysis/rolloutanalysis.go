@@ -37,26 +37,26 @@ type Analyzer struct {
 	Now     time.Time
 }
 
-func (j Analyzer) countedErrors() string {
-	return cmp.Or(j.HoldRolloutOn, workloadv1alpha1.HoldOnServerErrors)
+func (a Analyzer) countedErrors() string {
+	return cmp.Or(a.HoldRolloutOn, workloadv1alpha1.HoldOnServerErrors)
 }
 
 // Compares reports whether the Gateway compares the model's new revisions with its old Pods at all.
-func (j Analyzer) Compares() bool {
-	return j.Report != nil && j.HoldRolloutOn != workloadv1alpha1.HoldNever
+func (a Analyzer) Compares() bool {
+	return a.Report != nil && a.HoldRolloutOn != workloadv1alpha1.HoldNever
 }
 
 // Review updates copies of the recorded entries with the Gateway's report. It returns the entries whose revisions have
 // failed, and the entry whose comparison is still running, or nil. A change of holdRolloutOn drops all entries.
-func (j Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
+func (a Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	for _, e := range recorded {
 		e = *e.DeepCopy()
-		j.noteDeletions(e.Suspects)
-		if verdict := j.Report.FailureOf(&e); verdict != nil && e.Failure == nil {
-			j.record(&e, verdict)
+		a.noteDeletions(e.Suspects)
+		if verdict := a.Report.FailureOf(&e); verdict != nil && e.Failure == nil {
+			a.record(&e, verdict)
 		}
 		switch {
-		case e.HoldRolloutOn != j.countedErrors():
+		case e.HoldRolloutOn != a.countedErrors():
 		case e.Failure != nil:
 			failed = append(failed, e)
 		default:
@@ -67,8 +67,8 @@ func (j Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 }
 
 // Open returns a new entry, which asks the Gateway to start comparing a revision with the old Pods.
-func (j Analyzer) Open(revision string) *Entry {
-	return &Entry{Revision: revision, HoldRolloutOn: j.countedErrors(), Since: metav1.NewTime(j.Now.Truncate(time.Second))}
+func (a Analyzer) Open(revision string) *Entry {
+	return &Entry{Revision: revision, HoldRolloutOn: a.countedErrors(), Since: metav1.NewTime(a.Now.Truncate(time.Second))}
 }
 
 // FailureOf returns the recorded evidence that a revision fails requests, or nil.

@@ -58,13 +58,13 @@ func DescribeNodes(s *Suspect) string {
 }
 
 // noteDeletions moves the suspect Pods that no longer run from all.Pods to all.DeletedPods. all can be nil.
-func (j Analyzer) noteDeletions(all *workloadv1alpha1.Suspects) {
+func (a Analyzer) noteDeletions(all *workloadv1alpha1.Suspects) {
 	if all == nil {
 		return
 	}
 	var running []Suspect
 	for _, s := range all.Pods {
-		if j.runningReplica(s.Name+"/"+s.UID) == nil {
+		if a.runningReplica(s.Name+"/"+s.UID) == nil {
 			all.DeletedPods = append(all.DeletedPods, s)
 		} else {
 			running = append(running, s)
@@ -75,9 +75,9 @@ func (j Analyzer) noteDeletions(all *workloadv1alpha1.Suspects) {
 
 // runningReplica returns the Pods of the replica whose entry Pod has the given podreport.Key, or nil if that Pod is gone, is terminating,
 // or has been evicted by its kubelet.
-func (j Analyzer) runningReplica(key string) []*corev1.Pod {
+func (a Analyzer) runningReplica(key string) []*corev1.Pod {
 	name, _, _ := strings.Cut(key, "/")
-	pods := j.Replica(name)
+	pods := a.Replica(name)
 	if len(pods) == 0 || podreport.Key(pods[0]) != key || pods[0].DeletionTimestamp != nil || pods[0].Status.Phase == corev1.PodFailed {
 		return nil
 	}
@@ -87,15 +87,15 @@ func (j Analyzer) runningReplica(key string) []*corev1.Pod {
 // record adds the failure that the Gateway reported to an entry that has no failure yet. It blames the revision if the
 // report names no Pod, or if each named Pod replaces an earlier suspect that ran on other nodes. Otherwise it records
 // the named Pods that still run as suspects.
-func (j Analyzer) record(e *Entry, verdict *podreport.Failure) {
+func (a Analyzer) record(e *Entry, verdict *podreport.Failure) {
 	var suspects []Suspect
 	blamesRevision := true
 	for _, reported := range verdict.Suspects {
-		pods := j.runningReplica(reported.Pod)
+		pods := a.runningReplica(reported.Pod)
 		if pods != nil {
 			suspects = append(suspects, newSuspect(pods, reported, &verdict.Evidence))
 		}
-		blamesRevision = blamesRevision && pods != nil && j.failsElsewhereToo(e, &suspects[len(suspects)-1], pods[0])
+		blamesRevision = blamesRevision && pods != nil && a.failsElsewhereToo(e, &suspects[len(suspects)-1], pods[0])
 	}
 	if blamesRevision {
 		e.Failure = verdict.Evidence.DeepCopy()
@@ -106,7 +106,7 @@ func (j Analyzer) record(e *Entry, verdict *podreport.Failure) {
 		e.Suspects.Pods = append(e.Suspects.Pods, suspects...)
 	}
 	// A later time starts a new comparison, so the suspect's failures do not count against the other Pods.
-	e.Since = metav1.NewTime(time.Unix(max(j.Now.Unix(), e.Since.Unix()+1), 0).UTC())
+	e.Since = metav1.NewTime(time.Unix(max(a.Now.Unix(), e.Since.Unix()+1), 0).UTC())
 }
 
 func newSuspect(pods []*corev1.Pod, reported podreport.Suspect, evidence *workloadv1alpha1.RevisionFailure) Suspect {
@@ -122,17 +122,17 @@ func newSuspect(pods []*corev1.Pod, reported podreport.Suspect, evidence *worklo
 
 // failsElsewhereToo reports whether a newly blamed Pod has replaced a deleted suspect Pod that ran on entirely
 // different nodes.
-func (j Analyzer) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bool {
+func (a Analyzer) failsElsewhereToo(e *Entry, suspect *Suspect, pod *corev1.Pod) bool {
 	return e.Suspects != nil && slices.ContainsFunc(e.Suspects.DeletedPods, func(earlier Suspect) bool {
 		sharesNode := slices.ContainsFunc(suspect.Nodes, func(node string) bool { return slices.Contains(earlier.Nodes, node) })
-		return !sharesNode && j.replaces(pod, &earlier)
+		return !sharesNode && a.replaces(pod, &earlier)
 	})
 }
 
 // replaces reports whether pod is the successor of an earlier suspect Pod. A successor normally has the same name.
 // Where names are not reused, as in a Deployment, any Pod that was created since the suspect's failure counts.
-func (j Analyzer) replaces(pod *corev1.Pod, earlier *Suspect) bool {
-	namesakes := j.Replica(earlier.Name)
+func (a Analyzer) replaces(pod *corev1.Pod, earlier *Suspect) bool {
+	namesakes := a.Replica(earlier.Name)
 	isNameReused := len(namesakes) > 0 && string(namesakes[0].UID) != earlier.UID
 	return pod.Name == earlier.Name || !isNameReused && !pod.CreationTimestamp.Before(&earlier.Failure.Time)
 }

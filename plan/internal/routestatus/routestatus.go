@@ -15,7 +15,7 @@ import (
 // FallbackResolved returns the model's FallbackResolved condition. It returns nil if the model has no fallback, or if
 // the Gateway has not yet reported on an HTTPRoute with the spec's fallback.
 func FallbackResolved(in route.Input) *metav1.Condition {
-	c := repeat(in, conditions.FallbackResolved, conditions.ModelFallbackResolved)
+	c := copyFromRoute(in, conditions.FallbackResolved, conditions.ModelFallbackResolved)
 	if c == nil {
 		return nil
 	}
@@ -29,10 +29,10 @@ func FallbackResolved(in route.Input) *metav1.Condition {
 // AccessPoliciesDiffer returns the model's GuardsDiffer condition. It returns nil unless the model shares an alias with
 // a model that has different access policies.
 func AccessPoliciesDiffer(in route.Input) *metav1.Condition {
-	return repeat(in, conditions.GuardsDiffer, conditions.ModelGuardsDiffer)
+	return copyFromRoute(in, conditions.GuardsDiffer, conditions.ModelGuardsDiffer)
 }
 
-func repeat(in route.Input, typeOnRoute, typeOnModel string) *metav1.Condition {
+func copyFromRoute(in route.Input, typeOnRoute, typeOnModel string) *metav1.Condition {
 	if in.Ref == nil || in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
 		return nil
 	}

@@ -41,7 +41,7 @@ func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.
 	})
 	// Ready Pods do not count, because a worker or a router can be Ready while the entry Pod keeps crashing.
 	canStart := func(p *state.Pod) bool { return !state.IsReady(p.Pod) && !p.IsFinished() && !facts.IsUnschedulable(p) }
-	if !o.HasAllPods || o.FreesCapacity || slices.ContainsFunc(others, canStart) || hasJustFreedRoom(record, clock) {
+	if !o.HasAllPods || o.FreesCapacity || slices.ContainsFunc(others, canStart) || hasJustFreedCapacity(record, clock) {
 		return others
 	}
 	return o.Pods

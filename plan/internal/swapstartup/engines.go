@@ -16,7 +16,7 @@ import (
 )
 
 // reasonAdmissionError is the status reason of a Pod to which the kubelet could not allocate its devices.
-const deviceRefusal = "UnexpectedAdmissionError"
+const reasonAdmissionError = "UnexpectedAdmissionError"
 
 // EngineFailure describes the last failed attempt to start a Pod's engine. The Pod's replica never served during that
 // attempt.
@@ -38,9 +38,9 @@ func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
 		return unprepared
 	}
 	for _, p := range pods {
-		if p.Status.Reason == deviceRefusal && !p.IsTerminating() {
+		if p.Status.Reason == reasonAdmissionError && !p.IsTerminating() {
 			created := p.CreationTimestamp.Time
-			return []EngineFailure{{Pod: p, Began: created, Ended: created, Exit: withDetails(deviceRefusal, p.Status.Message)}}
+			return []EngineFailure{{Pod: p, Began: created, Ended: created, Exit: withDetails(reasonAdmissionError, p.Status.Message)}}
 		}
 		if run, hasEnded := lastRun(p); hasEnded {
 			failures = append(failures, run)

@@ -29,7 +29,7 @@ const (
 	retryTime = 20 * time.Second
 	// schedulerLag is how long a Pod can still be marked unschedulable after capacity was freed. It is kube-scheduler's
 	// longest back-off.
-	noticeTime = 10 * time.Second
+	schedulerLag = 10 * time.Second
 )
 
 // Observed describes the Pods and the scheduling state of a starting ModelServing or VLLMService.
@@ -60,8 +60,8 @@ type Analysis struct {
 	Record *workloadv1alpha1.StartStatus
 	// obstacle describes an error that keeps Pods or containers from starting. It counts as a failure only while it
 	// lasts: once a missing Secret is created, the model loads and keeps its GPUs.
-	obstacle  string
-	hasNoRoom bool
+	obstacle      string
+	lacksCapacity bool
 }
 
 // Analyze decides whether a starting model is loading, lacks capacity or has failed to start. last is the startup
@@ -73,11 +73,11 @@ func Analyze(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock)
 	}
 	record := continueRecord(last, o, now)
 	isRefused := o.LacksCapacity && !o.IsPlaced
-	mayBeOutdated := isRefused && hasJustFreedRoom(record, clock)
-	hasNoRoom := isRefused && !o.FreesCapacity && !mayBeOutdated
+	mayBeOutdated := isRefused && hasJustFreedCapacity(record, clock)
+	lacksCapacity := isRefused && !o.FreesCapacity && !mayBeOutdated
 	// A recorded failure ends when the model has lost its capacity. Otherwise the model would never ask to be swapped
 	// in again.
-	if record.Failure != "" && !hasNoRoom {
+	if record.Failure != "" && !lacksCapacity {
 		return Analysis{Record: record}
 	}
 
@@ -92,7 +92,7 @@ func Analyze(last *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock)
 		record.LoadingSince = cmp.Or(record.LoadingSince, &now)
 	}
 	record.Failure = cmp.Or(crash, missedDeadline(record, o, clock))
-	return Analysis{Record: record, obstacle: obstacle, hasNoRoom: hasNoRoom}
+	return Analysis{Record: record, obstacle: obstacle, lacksCapacity: lacksCapacity}
 }
 
 // continueRecord returns an updated copy of the previous startup record. It starts a new record if there is none, or if
@@ -117,8 +117,8 @@ func continueRecord(last *workloadv1alpha1.StartStatus, o Observed, now metav1.T
 	return record
 }
 
-func hasJustFreedRoom(record *workloadv1alpha1.StartStatus, clock *facts.Clock) bool {
-	return record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(noticeTime))
+func hasJustFreedCapacity(record *workloadv1alpha1.StartStatus, clock *facts.Clock) bool {
+	return record.RoomFreedTime != nil && clock.IsBefore(record.RoomFreedTime.Add(schedulerLag))
 }
 
 // countAttempts records the time of the first failed startup attempt. It returns the cause of a second failed attempt,
@@ -163,14 +163,14 @@ func missedDeadline(record *workloadv1alpha1.StartStatus, o Observed, clock *fac
 
 // Describe returns the Asleep condition with a reason that says whether the model has failed to start or lacks
 // capacity. If the model is simply loading, the condition is unchanged.
-func (v Analysis) Describe(asleep metav1.Condition) metav1.Condition {
+func (a Analysis) Describe(asleep metav1.Condition) metav1.Condition {
 	switch {
-	case v.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
-	case v.Record.Failure != "", v.obstacle != "":
-		asleep.Reason, asleep.Message = swapstate.ReasonFailedToStart, cmp.Or(v.Record.Failure, v.obstacle)
-	case v.hasNoRoom && asleep.Reason == workloadv1alpha1.ReasonAwake:
+	case a.Record == nil, asleep.Reason == workloadv1alpha1.ReasonNoDemandReports:
+	case a.Record.Failure != "", a.obstacle != "":
+		asleep.Reason, asleep.Message = swapstate.ReasonFailedToStart, cmp.Or(a.Record.Failure, a.obstacle)
+	case a.lacksCapacity && asleep.Reason == workloadv1alpha1.ReasonAwake:
 		asleep.Reason = swapstate.ReasonLacksCapacity // Keep the Gateway's message, which says what serves the requests in the meantime.
-	case v.hasNoRoom:
+	case a.lacksCapacity:
 		asleep.Reason, asleep.Message = swapstate.ReasonLacksCapacity, "the model is scaling up from zero, but there is no capacity for its first replica"
 	}
 	return asleep

@@ -22,7 +22,7 @@ type coldStart struct {
 	current, newest *state.Revision
 	kept, others    int
 	// maxUnproven is how many of the groups or replicas can get an unproven revision.
-	trial int
+	maxUnproven int
 }
 
 // newColdStart predicts the revisions on a cold start. It describes a role's replicas if the rollout replaces them one
@@ -41,13 +41,13 @@ func newColdStart(m *Model, role string, current func(pool string) *state.Revisi
 	if m.Paused {
 		kept = wanted
 	}
-	trial := limits.MaxUnavailable
+	maxUnproven := limits.MaxUnavailable
 	if pool == "" {
-		trial = maxAtRiskFromZero(limits, 0)
+		maxUnproven = maxAtRiskFromZero(limits, 0)
 	}
 	return coldStart{
 		current: cmp.Or(current(pool), m.Update), newest: cmp.Or(m.Interim, m.Update),
-		kept: kept, others: wanted - kept, trial: trial,
+		kept: kept, others: wanted - kept, maxUnproven: maxUnproven,
 	}
 }
 
@@ -68,7 +68,7 @@ func (m *Model) RevisionsFromZero(role string) []*state.Revision {
 // rollout, all replicas get the fallback.
 func (m *Model) FallbackFromZero(role string) *state.Revision {
 	c := newColdStart(m, role, m.NextCurrent)
-	startsWithFallback := modelinfo.UsesSwapping(m.View.Route.ScaleToZero) && c.others > c.trial
+	startsWithFallback := modelinfo.UsesSwapping(m.View.Route.ScaleToZero) && c.others > c.maxUnproven
 	if !startsWithFallback && !m.Held {
 		return nil
 	}

@@ -110,7 +110,7 @@ func unprovenGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Unproven.Fallback == nil {
 		return
 	}
-	openTrial(m)
+	setUnprovenLimits(m)
 	for _, c := range sortedClaims(m, members) {
 		u := c.unit()
 		// The arbiter exceeds the limit to repair a model that is down; see blocksRepair.
@@ -143,12 +143,12 @@ func pairGate(m *Model, _ iter.Seq[poolUnit]) {
 // pairedRevision returns a revision that keeps a prefill or decode replica and its partners in service. It returns the
 // replica's target revision if there is none.
 func pairedRevision(m *Model, r *Replica) *state.Revision {
-	outlook := PairingForecast{Model: m.Model, Split: r.group.Split, Unproven: &m.Unproven, IsReplaced: func(*Replica) bool { return false }}
-	hindrance, partner := outlook.Obstacle(r, r.target)
+	forecast := PairingForecast{Model: m.Model, Split: r.group.Split, Unproven: &m.Unproven, IsReplaced: func(*Replica) bool { return false }}
+	obstacle, partner := forecast.Obstacle(r, r.target)
 	switch {
-	case hindrance == NoObstacle:
+	case obstacle == NoObstacle:
 		return cmp.Or(originalRevision(r), r.target)
-	case hindrance == NoPartner && m.Held && partner.target == m.Update:
+	case obstacle == NoPartner && m.Held && partner.target == m.Update:
 		return m.Update // The old partners were gone before the rollout was held, and a pair that fails some requests is better than no pair.
 	}
 	for _, rev := range [...]*state.Revision{r.fallback(m), r.origin.Own, r.Pool.current, partner.target} {

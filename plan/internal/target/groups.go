@@ -37,7 +37,7 @@ func decideGroups(m *Model, wanted int) {
 	for _, g := range m.Groups {
 		g.Wanted = isWanted(ordinals, g)
 		if !g.HasPods() {
-			m.Pool.place(g)
+			m.Pool.assignSlot(g)
 			inheritFromStuckGroup(m, g)
 		}
 	}

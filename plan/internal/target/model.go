@@ -101,10 +101,10 @@ func (m *Model) AwaitsLoadQuery() bool {
 		return false
 	}
 	// The Gateway knows only the roles to which it sends requests.
-	needsSurvey := func(role *Role) bool {
-		return role.needsSurvey && (role.Role == m.View.RequestRole || role.Role == prefilldecode.Of(m.ModelServing).PrefillRole)
+	needsLoadQuery := func(role *Role) bool {
+		return role.needsLoadQuery && (role.Role == m.View.RequestRole || role.Role == prefilldecode.Of(m.ModelServing).PrefillRole)
 	}
-	return m.Pool.needsSurvey || slices.ContainsFunc(m.Groups, func(g *Group) bool { return slices.ContainsFunc(g.Roles, needsSurvey) })
+	return m.Pool.needsLoadQuery || slices.ContainsFunc(m.Groups, func(g *Group) bool { return slices.ContainsFunc(g.Roles, needsLoadQuery) })
 }
 
 // Index returns the index in Groups of the group with the given ordinal.

@@ -102,17 +102,17 @@ type PairingForecast struct {
 }
 
 // Obstacle returns why a prefill or decode replica must not get a revision, and the affected replica of the other role.
-func (o PairingForecast) Obstacle(r *Replica, rev *state.Revision) (PairingObstacle, *Replica) {
-	otherRole := o.Split.Other(r.Pool)
+func (f PairingForecast) Obstacle(r *Replica, rev *state.Revision) (PairingObstacle, *Replica) {
+	otherRole := f.Split.Other(r.Pool)
 	others := otherRole.Replicas
 	isPartner := func(other *Replica) bool {
-		hasIt := o.Model.WouldPair(r.Replica, rev, other.Replica, o.next(other))
-		return canPartner(other) && (hasIt || o.Model.WouldPair(r.Replica, rev, other.Replica, o.Model.Update) && o.isSoonReplaced(otherRole, other))
+		hasIt := f.Model.WouldPair(r.Replica, rev, other.Replica, f.next(other))
+		return canPartner(other) && (hasIt || f.Model.WouldPair(r.Replica, rev, other.Replica, f.Model.Update) && f.isSoonReplaced(otherRole, other))
 	}
 	if first := slices.IndexFunc(others, canPartner); first >= 0 && !slices.ContainsFunc(others, isPartner) {
 		return NoPartner, others[first]
 	}
-	if left := o.abandoned(r, rev); o.cannotFollow(left) {
+	if left := f.abandoned(r, rev); f.cannotFollow(left) {
 		return LastPartner, left[0]
 	}
 	return NoObstacle, nil
@@ -124,25 +124,25 @@ func (o PairingForecast) Obstacle(r *Replica, rev *state.Revision) (PairingObsta
 func canPartner(r *Replica) bool { return !r.Extra && (!r.IsSpare() || r.AwaitsDependency) }
 
 // next returns the revision that a replica has after this plan.
-func (o PairingForecast) next(r *Replica) *state.Revision {
-	if o.IsReplaced(r) {
-		return o.Model.Update
+func (f PairingForecast) next(r *Replica) *state.Revision {
+	if f.IsReplaced(r) {
+		return f.Model.Update
 	}
 	return r.target
 }
 
 // abandoned returns the replicas of the other role (prefill or decode) that rely on r as a partner, and would have no
 // partner left if r got the revision rev.
-func (o PairingForecast) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
-	for _, other := range o.Split.Other(r.Pool).Replicas {
+func (f PairingForecast) abandoned(r *Replica, rev *state.Revision) (left []*Replica) {
+	for _, other := range f.Split.Other(r.Pool).Replicas {
 		pairs := func(peer *Replica, rev *state.Revision) bool {
-			return o.Model.WouldPair(peer.Replica, rev, other.Replica, other.target)
+			return f.Model.WouldPair(peer.Replica, rev, other.Replica, other.target)
 		}
-		if !canPartner(other) || o.IsReplaced(other) || pairs(r, rev) || r.ActivePods > 0 && !pairs(r, nil) {
+		if !canPartner(other) || f.IsReplaced(other) || pairs(r, rev) || r.ActivePods > 0 && !pairs(r, nil) {
 			continue
 		}
-		remains := func(peer *Replica) bool { return peer != r && canPartner(peer) && pairs(peer, o.next(peer)) }
-		if !slices.ContainsFunc(o.Split.Other(other.Pool).Replicas, remains) {
+		remains := func(peer *Replica) bool { return peer != r && canPartner(peer) && pairs(peer, f.next(peer)) }
+		if !slices.ContainsFunc(f.Split.Other(other.Pool).Replicas, remains) {
 			left = append(left, other)
 		}
 	}
@@ -150,34 +150,34 @@ func (o PairingForecast) abandoned(r *Replica, rev *state.Revision) (left []*Rep
 }
 
 // mustStay reports whether the rollout will not replace a replica in the foreseeable future.
-func (o PairingForecast) mustStay(r *Replica) bool {
-	return !r.Due || o.Model.AwaitsWeights() || o.Model.Held
+func (f PairingForecast) mustStay(r *Replica) bool {
+	return !r.Due || f.Model.AwaitsWeights() || f.Model.Held
 }
 
 // cannotFollow reports whether the given replicas of one role cannot be updated together with their last prefill or
 // decode partner. While the role's new template is unproven, only one replica can be updated that way, which limits the
 // damage from a bad template. That limit does not apply to a role that waits for a dependency, because it cannot prove
 // its template first.
-func (o PairingForecast) cannotFollow(replicas []*Replica) bool {
+func (f PairingForecast) cannotFollow(replicas []*Replica) bool {
 	if len(replicas) == 0 {
 		return false
 	}
 	switch first := replicas[0]; {
-	case slices.ContainsFunc(replicas, o.mustStay):
+	case slices.ContainsFunc(replicas, f.mustStay):
 		return true
-	case o.Unproven.FallbackOf(first.Role) == nil, first.Pool.awaitsDependency():
+	case f.Unproven.FallbackOf(first.Role) == nil, first.Pool.awaitsDependency():
 		return false
 	default:
-		return len(replicas) > 1 || !o.Unproven.Allows(&first.Unit)
+		return len(replicas) > 1 || !f.Unproven.Allows(&first.Unit)
 	}
 }
 
 // isSoonReplaced reports whether the rollout can replace the replica r soon, given its role's limits and the partners
 // that depend on r.
-func (o PairingForecast) isSoonReplaced(role *Role, r *Replica) bool {
+func (f PairingForecast) isSoonReplaced(role *Role, r *Replica) bool {
 	canSpareOne := role.Limits.MaxUnavailable > 0 || facts.Count(role.Replicas, canPartner) > role.Wanted
-	isAllowed := canSpareOne && !o.mustStay(r) && o.Unproven.Allows(&r.Unit)
-	return isAllowed && !slices.ContainsFunc(o.abandoned(r, o.Model.Update), o.mustStay)
+	isAllowed := canSpareOne && !f.mustStay(r) && f.Unproven.Allows(&r.Unit)
+	return isAllowed && !slices.ContainsFunc(f.abandoned(r, f.Model.Update), f.mustStay)
 }
 
 // waitsForPartners reports whether every outdated replica that the rollout must replace in a prefill or decode role is

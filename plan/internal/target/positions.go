@@ -76,11 +76,11 @@ func findPositions[T poolUnit](m *Model, p *Pool, members []T) {
 		p.positions = position.Decide(units, m.recordedPositions[name], poolCluster{m.Model, name})
 	}
 	for _, x := range members {
-		p.place(x)
+		p.assignSlot(x)
 	}
 }
 
-func (p *Pool) place(x poolUnit) { x.unit().Pool, x.unit().Slot = p, p.positions.Of(x.ordinal()) }
+func (p *Pool) assignSlot(x poolUnit) { x.unit().Pool, x.unit().Slot = p, p.positions.Of(x.ordinal()) }
 
 // forPosition describes a group to package position. A group counts as stuck only if it has no active Pods. Otherwise
 // it is enough to replace its stuck role replica.

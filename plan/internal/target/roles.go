@@ -84,7 +84,7 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 	wanted := role.Replicas[:0]
 	for _, r := range role.Replicas {
 		if ordinals.Adds(r.Ordinal) {
-			role.place(r) // The replica had no Pods left, only its Services.
+			role.assignSlot(r) // The replica had no Pods left, only its Services.
 		}
 		if isWanted(ordinals, r) {
 			wanted = append(wanted, r)
@@ -96,7 +96,7 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 		inheritFromStuckReplica(g, role, ordinal)
 		if g.Replica(role.Role, ordinal) == nil {
 			r := newReplica(m, g, &state.Replica{Group: g.Observed, Role: role.Role, Ordinal: ordinal, ID: names.RoleReplica(role.Role, ordinal)})
-			role.place(&r)
+			role.assignSlot(&r)
 			wanted = append(wanted, &r)
 		}
 	}

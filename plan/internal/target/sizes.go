@@ -53,7 +53,7 @@ func resize[T poolUnit](m *Model, pool *Pool, p size.Pool, existing []T, units [
 		}
 	}
 	pool.Surge, positions = size.Decide(p, units)
-	pool.needsSurvey = p.ChoosesAmongLoaded(units, positions)
+	pool.needsLoadQuery = p.ChoosesAmongLoaded(units, positions)
 	return positions
 }
 

@@ -84,18 +84,18 @@ func findReleases(m *Model) (releases []Release) {
 // wantedByPool returns the wanted groups as one list, followed by the wanted replicas of each role that can have
 // replacement replicas.
 func wantedByPool(m *Model) [][]poolUnit {
-	pools := [][]poolUnit{asMembers(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
+	pools := [][]poolUnit{asPoolUnits(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
 	for _, g := range m.Groups {
 		for _, role := range g.Roles {
 			if role.positions != nil {
-				pools = append(pools, asMembers(role.Replicas))
+				pools = append(pools, asPoolUnits(role.Replicas))
 			}
 		}
 	}
 	return pools
 }
 
-func asMembers[T poolUnit](units []T) []poolUnit {
+func asPoolUnits[T poolUnit](units []T) []poolUnit {
 	members := make([]poolUnit, len(units))
 	for i, x := range units {
 		members[i] = x

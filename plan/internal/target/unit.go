@@ -24,7 +24,7 @@ type Pool struct {
 
 	// needsLoadQuery is true if the Gateway's report on the servers' load could change which groups or replicas a
 	// scale-down removes.
-	needsSurvey bool
+	needsLoadQuery bool
 	// group is the group that contains the role. It is nil for the pool of groups.
 	group     *Group
 	positions *position.Table

@@ -29,7 +29,7 @@ type UnprovenLimiter struct {
 type unprovenPoolLimits struct {
 	// remaining is how many more groups or replicas can get the update revision. Surge replicas count too, because
 	// scaling changes which replicas are the surge.
-	places int
+	remaining int
 	// safe is how many more replicas can get the update revision before their group depends on that revision in order
 	// to serve.
 	safe int
@@ -43,7 +43,7 @@ type unprovenPoolLimits struct {
 
 // setUnprovenLimits sets how many groups or role replicas can get an unproven update revision, for each pool that has a
 // fallback revision. It does not count any of them yet.
-func openTrial(m *Model) {
+func setUnprovenLimits(m *Model) {
 	t, limits := &m.Unproven, m.Pool.Limits
 	t.atRisk, t.pools, t.lacksNodes = map[*Group]bool{}, map[*Pool]unprovenPoolLimits{}, map[string]bool{}
 	t.maxAtRisk = limits.MaxUnavailable + limits.MaxSurge
@@ -52,14 +52,14 @@ func openTrial(m *Model) {
 			t.maxAtRisk = maxAtRiskFromZero(limits, m.Pool.Surge)
 		}
 		// Every updated group is at risk, so maxAtRisk is the only limit.
-		t.pools[m.Pool] = unprovenPoolLimits{places: math.MaxInt, safe: 0}
+		t.pools[m.Pool] = unprovenPoolLimits{remaining: math.MaxInt, safe: 0}
 		return
 	}
 	for name, fallback := range t.byRole {
 		isDown := isRoleDown(m.Model, name)
 		for _, g := range m.Groups {
 			if i := slices.IndexFunc(g.Roles, func(role *Role) bool { return role.Role == name }); i >= 0 && fallback != nil {
-				openRoleTrial(m, g.Roles[i], isDown)
+				setUnprovenRoleLimits(m, g.Roles[i], isDown)
 			}
 		}
 	}
@@ -75,11 +75,11 @@ func maxAtRiskFromZero(limits rollout.Limits, surge int) int {
 	return limits.MaxUnavailable + surge
 }
 
-func openRoleTrial(m *Model, role *Role, isDown bool) {
+func setUnprovenRoleLimits(m *Model, role *Role, isDown bool) {
 	// A replacement replica can occupy the surge for days. The rollout gets the surge back by replacing the original replica.
 	replacements := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsPendingReplacement() && r.Available })
 	p := unprovenPoolLimits{
-		places: role.Limits.MaxUnavailable + role.Surge + replacements, safe: math.MaxInt,
+		remaining: role.Limits.MaxUnavailable + role.Surge + replacements, safe: math.MaxInt,
 		roleIsDown: isDown, excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare) && len(role.group.BlockedGangs()) == 0,
 	}
 	if m.View.NeedsRole(role.group.Observed, role.group.target, role.Role) {
@@ -163,21 +163,21 @@ func (g *Group) needsNodes() bool {
 // in which they count toward the limit.
 func sortedClaims(m *Model, members iter.Seq[poolUnit]) (claims []revisionClaim) {
 	for x := range members {
-		if _, isOnTrial := m.Unproven.pools[x.unit().Pool]; isOnTrial && x.unit().target == m.Update {
+		if _, isUnproven := m.Unproven.pools[x.unit().Pool]; isUnproven && x.unit().target == m.Update {
 			claims = append(claims, revisionClaim{x, x.claim(m)})
 		}
 	}
 	claims = slices.DeleteFunc(claims, func(c revisionClaim) bool { return c.kind == claimNone })
 	slices.SortStableFunc(claims, func(a, b revisionClaim) int {
 		g, h := a.unit().group, b.unit().group
-		return cmp.Or(int(a.kind-b.kind), trialRank(m, g)-trialRank(m, h), h.Ordinal-g.Ordinal)
+		return cmp.Or(int(a.kind-b.kind), groupRank(m, g)-groupRank(m, h), h.Ordinal-g.Ordinal)
 	})
 	return claims
 }
 
 // groupRank breaks ties between equal claims to an unproven revision, based on the history of their groups. The lower
 // rank goes first.
-func trialRank(m *Model, g *Group) int {
+func groupRank(m *Model, g *Group) int {
 	const (
 		replacesLostGroup = iota // The lost group will not get Pods, so it must not use up the limit before its replacement.
 		deletedForUpdate
@@ -202,49 +202,49 @@ func isSurgeReplica(u *Unit) bool { return u.Surge && !u.isGroup() }
 
 // Allows reports whether one more group or role replica can get an unproven update revision. Its pool's limit must not
 // be used up. If its group cannot serve without it, the group must also fit within maxAtRisk.
-func (t *UnprovenLimiter) Allows(u *Unit) bool {
-	p, isOnTrial := t.pools[u.Pool]
-	if !isOnTrial {
+func (l *UnprovenLimiter) Allows(u *Unit) bool {
+	p, isUnproven := l.pools[u.Pool]
+	if !isUnproven {
 		return true
 	}
-	addsRisk := p.safe <= 0 && !t.atRisk[u.group] && !isSurgeReplica(u)
-	return p.places > 0 && (!addsRisk || len(t.atRisk) < t.maxAtRisk)
+	addsRisk := p.safe <= 0 && !l.atRisk[u.group] && !isSurgeReplica(u)
+	return p.remaining > 0 && (!addsRisk || len(l.atRisk) < l.maxAtRisk)
 }
 
 // Add counts a group or role replica that has or will get the unproven update revision toward the limits.
-func (t *UnprovenLimiter) Add(u *Unit) {
-	p, isOnTrial := t.pools[u.Pool]
-	if !isOnTrial {
+func (l *UnprovenLimiter) Add(u *Unit) {
+	p, isUnproven := l.pools[u.Pool]
+	if !isUnproven {
 		return
 	}
-	p.places--
+	p.remaining--
 	if !isSurgeReplica(u) {
 		p.safe--
 		if p.safe < 0 {
-			t.atRisk[u.group] = true
+			l.atRisk[u.group] = true
 		}
 	}
-	t.pools[u.Pool] = p
+	l.pools[u.Pool] = p
 }
 
 // Clone returns a copy on which Add can be called without changing the original.
-func (t *UnprovenLimiter) Clone() UnprovenLimiter {
-	c := *t
-	c.atRisk, c.pools = maps.Clone(t.atRisk), maps.Clone(t.pools)
+func (l *UnprovenLimiter) Clone() UnprovenLimiter {
+	c := *l
+	c.atRisk, c.pools = maps.Clone(l.atRisk), maps.Clone(l.pools)
 	return c
 }
 
 // IsAtRisk reports whether a group cannot serve unless the update revision works.
-func (t *UnprovenLimiter) IsAtRisk(g *Group) bool { return t.atRisk[g] }
+func (l *UnprovenLimiter) IsAtRisk(g *Group) bool { return l.atRisk[g] }
 
 // WouldBeSpare reports whether a replica without nodes would be recreated as an optional, unscheduled replica, and
 // would therefore keep the old template.
-func (t *UnprovenLimiter) WouldBeSpare(r *Replica) bool {
-	return t.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
+func (l *UnprovenLimiter) WouldBeSpare(r *Replica) bool {
+	return l.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
 }
 
 // FreesNoNodes reports whether r's role is down and has an updated replica that is waiting for nodes, while replacing r
 // would not free any nodes.
-func (t *UnprovenLimiter) FreesNoNodes(r *Replica) bool {
-	return t.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
+func (l *UnprovenLimiter) FreesNoNodes(r *Replica) bool {
+	return l.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
 }

@@ -115,8 +115,8 @@ func readStart(o weightsjob.Observed, now time.Time) attempt {
 	case o.JobPod == nil && o.Warning != "":
 		// The Job controller uses a new Pod name for each attempt. The name's suffix is removed, because each new name
 		// would cause a status update.
-		refusal := regexp.MustCompile(regexp.QuoteMeta(o.Job.Name)+`-\w{5}`).ReplaceAllLiteralString(o.Warning, o.Job.Name)
-		return attempt{phase: blocked, detail: detailNoPod + ": " + refusal + "; add the required settings in weights.jobPod, or change the rule"}
+		rejection := regexp.MustCompile(regexp.QuoteMeta(o.Job.Name)+`-\w{5}`).ReplaceAllLiteralString(o.Warning, o.Job.Name)
+		return attempt{phase: blocked, detail: detailNoPod + ": " + rejection + "; add the required settings in weights.jobPod, or change the rule"}
 	case o.JobPod == nil:
 		return attempt{phase: blocked, detail: fmt.Sprintf(
 			detailNoPod+", possibly because of a quota, a policy or a missing ServiceAccount; see kubectl describe job -n %s %s", o.Job.Namespace, o.Job.Name)}

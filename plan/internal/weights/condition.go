@@ -40,7 +40,7 @@ func isProblem(reason string) bool {
 // describe returns the reason and the message of the WeightsReady condition for the state of a download Job.
 func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	last := lastCondition(in)
-	isRetrying := record.Failures > 0 && (a.phase == starting || a.phase == running) && refusalOfJob(in.FailedWrites) == ""
+	isRetrying := record.Failures > 0 && (a.phase == starting || a.phase == running) && jobRejection(in.FailedWrites) == ""
 	switch {
 	case isClaimMissing(in) && in.Forbidden == "":
 		return reasonClaimNotFound, fmt.Sprintf("PersistentVolumeClaim %q does not exist in namespace %q; create it, or correct weights.claimName",
@@ -80,7 +80,7 @@ func hasFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, last metav1.Co
 // has reported neither progress nor an error.
 func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	job, last := in.jobName(), lastCondition(in)
-	downloads, refusal := describeDownload(in, record), refusalOfJob(in.FailedWrites)
+	downloads, rejection := describeDownload(in, record), jobRejection(in.FailedWrites)
 	switch {
 	case in.ByUser && in.Job == nil && (in.Forbidden != "" || last.Reason == ReasonJobCannotStart):
 		// The kubectl plugin repeats the stored condition, because only the manager can see the Job or knows that it
@@ -88,8 +88,8 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		return cmp.Or(last.Reason, ReasonDownloading), cmp.Or(last.Message, downloads)
 	case in.Forbidden != "":
 		return ReasonJobCannotStart, in.Forbidden + "; apply the RBAC roles for this Gangway release"
-	case refusal != "":
-		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot be created: %s", job, refusal)
+	case rejection != "":
+		return ReasonJobCannotStart, fmt.Sprintf("Job %q cannot be created: %s", job, rejection)
 	case a.phase == failed:
 		return reasonJobFailed, withRetry(in, fmt.Sprintf("Job %q failed: %s", job, a.detail))
 	case a.phase == queued, a.phase == evicted:
@@ -100,7 +100,7 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		return ReasonDownloading, last.Message // Keep the last reported percentage while the log cannot be read.
 	case a.detail != "":
 		return ReasonDownloading, downloads + "; " + a.detail
-	case isNoFurther(in, a, last):
+	case isStillUnscheduled(in, a, last):
 		return last.Reason, last.Message
 	}
 	return ReasonDownloading, downloads
@@ -108,7 +108,7 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 
 // isStillUnscheduled reports whether the Job replaces an earlier Job that got no Pod or no node, and has no node yet
 // either.
-func isNoFurther(in *Input, a *attempt, last metav1.Condition) bool {
+func isStillUnscheduled(in *Input, a *attempt, last metav1.Condition) bool {
 	return lackedPodOrNode(last) && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
 }
 
@@ -154,8 +154,8 @@ func progress(r *download.Report) string {
 	return text
 }
 
-func refusalOfJob(faults []action.Fault) string {
-	for _, f := range faults {
+func jobRejection(failedWrites []action.Fault) string {
+	for _, f := range failedWrites {
 		_, isJob := f.Action.Object.(*batchv1.Job)
 		if isJob && f.Action.Verb == action.Create && f.Kind != action.Transient {
 			return f.Message
@@ -168,7 +168,7 @@ func refusalOfJob(faults []action.Fault) string {
 // condition is about other weights than the spec's.
 func lastCondition(in *Input) metav1.Condition {
 	c := meta.FindStatusCondition(in.Conditions, workloadv1alpha1.ConditionWeightsReady)
-	if c == nil || len(in.Records) == 0 || !in.isOwn(&in.Records[0]) {
+	if c == nil || len(in.Records) == 0 || !in.matchesSpec(&in.Records[0]) {
 		return metav1.Condition{}
 	}
 	return *c

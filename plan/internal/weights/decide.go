@@ -135,13 +135,13 @@ func advance(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (re
 			out.add(deleteNodeJobs(in, nil), time.Time{})
 			return describe(in, record, &current)
 		}
-	} else if in.Job != nil && (isForOtherFiles(in, record) || isInTheWay(in)) {
+	} else if in.Job != nil && (isForOtherFiles(in, record) || mayBlockOtherPods(in)) {
 		out.add(deleteJob(in.Job), time.Time{})
 	}
 	if record.Commit != "" {
 		record.PendingCommit = ""
 		out.add(deleteNodeJobs(in, nil), time.Time{})
-	} else if node := fillNodes(in, record, out); node.reason != "" {
+	} else if node := downloadToNodes(in, record, out); node.reason != "" {
 		return node.reason, node.message
 	}
 	return ReasonResolved, describeResolved(in, record, out)

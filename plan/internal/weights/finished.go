@@ -31,11 +31,11 @@ func followFinishedJob(in *Input, record *workloadv1alpha1.WeightsStatus) []acti
 	if record.JobRemoved {
 		return deleteJob(in.Job)
 	}
-	record.JobRemoved = isInTheWay(in)
+	record.JobRemoved = mayBlockOtherPods(in)
 	return nil
 }
 
-func isInTheWay(in *Input) bool {
+func mayBlockOtherPods(in *Input) bool {
 	// A PodDisruptionBudget that selects a Job's Pod may block all evictions, even after that Pod has terminated.
 	hasEngineLabels := len(in.Job.Spec.Template.Spec.ReadinessGates) > 0
 	return in.QuotaIsFull || hasEngineLabels

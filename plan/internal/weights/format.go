@@ -28,7 +28,7 @@ func askedFormat(in *Input) download.Format {
 
 // matchesFormat reports whether an earlier download chose the same weights format as a download for the present spec
 // would.
-func suits(in *Input, earlier weightsmount.Choice) bool {
+func matchesFormat(in *Input, earlier weightsmount.Choice) bool {
 	asked := askedFormat(in)
 	if earlier != (weightsmount.Choice{}) {
 		return earlier.Asked == asked
@@ -45,11 +45,11 @@ func choiceOf(r *workloadv1alpha1.WeightsStatus) weightsmount.Choice {
 
 // hasKnownFiles reports whether new Pods can use the files that KnownCommit and KnownChoice identify.
 func (in *Input) hasKnownFiles() bool {
-	return in.KnownCommit != "" && (in.IsKnownForPod || suits(in, in.KnownChoice))
+	return in.KnownCommit != "" && (in.IsKnownForPod || matchesFormat(in, in.KnownChoice))
 }
 
 // matchesSpec reports whether a status record describes the files that the spec needs.
-func (in *Input) isOwn(r *workloadv1alpha1.WeightsStatus) bool {
+func (in *Input) matchesSpec(r *workloadv1alpha1.WeightsStatus) bool {
 	switch {
 	case !isRecordOf(r, Source(in.Spec)):
 		return false
@@ -60,7 +60,7 @@ func (in *Input) isOwn(r *workloadv1alpha1.WeightsStatus) bool {
 	case r.Commit == "" && r.EngineFormat == "":
 		return true // The record is from a release that did not record formats, and an upgrade must not interrupt its download.
 	}
-	return suits(in, choiceOf(r))
+	return matchesFormat(in, choiceOf(r))
 }
 
 // choiceForPods returns the choice of files that Pods get with a record's commit. ok is false if there is no commit
@@ -70,7 +70,7 @@ func choiceForPods(in *Input, record *workloadv1alpha1.WeightsStatus) (_ weights
 		return in.KnownChoice, true
 	}
 	choice := weightsmount.Choice{Asked: askedFormat(in), Found: choiceOf(record).Found, Additional: weightsmount.CommitsOf(record.Additional)}
-	return choice, record.Commit != "" && in.isOwn(record)
+	return choice, record.Commit != "" && in.matchesSpec(record)
 }
 
 // isForOtherFormat reports whether the existing Job was created for a different weights format than the record's.

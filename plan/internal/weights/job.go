@@ -36,7 +36,7 @@ const (
 
 func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 	forms := jobTemplates(in, mayNeedLabelsForHub(in, record.Failures))
-	revision := cmp.Or(record.Commit, record.PendingCommit, in.KnownCommit, commitInAnyPlace(in.Records, in.Spec), record.Revision)
+	revision := cmp.Or(record.Commit, record.PendingCommit, in.KnownCommit, commitInAnyLocation(in.Records, in.Spec), record.Revision)
 	files := filesOf(record, in.Owner.GetNamespace(), revision)
 	files.Additional = requestedAdditional(in, record)
 	request := files.Request()
@@ -103,7 +103,7 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	}
 	pod := &template.Spec
 	pod.Containers[0].Resources = f.size.resources(server)
-	f.devices.state(pod.Containers[0].Resources.Limits, server)
+	f.devices.setLimits(pod.Containers[0].Resources.Limits, server)
 	if f.offGPUs {
 		leaveGPUNodes(pod, server)
 	}
@@ -112,7 +112,7 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	}
 	template.Labels[weightsjob.Label] = in.Owner.GetName()
 	if f.asEngine {
-		takeMetadata(&template, in.Pod)
+		copyEngineMetadata(&template, in.Pod)
 	}
 	if weightsjob.BindsToANode(in.Claim) {
 		bindForEngine(pod, in, !f.offGPUs)

@@ -63,8 +63,8 @@ func smallHosts(in *Input) (hosts []string) {
 	}
 	needed := float64(images.Find(jobImage(in)).DiskBytes)
 	for _, node := range in.Nodes() {
-		host, room := node.Labels[corev1.LabelHostname], images.DiskCapacity(node.Node)
-		if host != "" && room > 0 && room < needed {
+		host, diskBytes := node.Labels[corev1.LabelHostname], images.DiskCapacity(node.Node)
+		if host != "" && diskBytes > 0 && diskBytes < needed {
 			hosts = append(hosts, host)
 		}
 	}

@@ -51,7 +51,7 @@ const (
 	allOfEngine
 )
 
-func (d devices) state(limits corev1.ResourceList, server *corev1.Container) {
+func (d devices) setLimits(limits corev1.ResourceList, server *corev1.Container) {
 	for _, device := range engine.Devices(server) {
 		switch d {
 		case unstated:
@@ -163,7 +163,7 @@ func leaveGPUNodes(pod *corev1.PodSpec, server *corev1.Container) {
 
 // copyEngineMetadata copies the engine's labels and annotations to the Job's Pod template. It omits the keys that
 // Gangway and the gang scheduler select by, and annotations about the engine's containers and devices.
-func takeMetadata(job, from *corev1.PodTemplateSpec) {
+func copyEngineMetadata(job, from *corev1.PodTemplateSpec) {
 	for key, value := range from.Labels {
 		if _, isSet := job.Labels[key]; !isSet && key != names.LabelVLLMService && !isForKueue(key) && !slices.Contains(names.ReservedLabels(), key) {
 			job.Labels[key] = value

@@ -33,7 +33,7 @@ type nodeState struct {
 // downloadToNodes runs a download Job for the pending commit on each node on which the model serves, and makes the
 // commit available to Pods once all of these nodes have the files. Until then, it returns the state of the node that is
 // most important to report, such as a node with a failure.
-func fillNodes(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) nodeState {
+func downloadToNodes(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) nodeState {
 	var serving []string
 	if record.HostPath != "" {
 		serving = servingNodes(in.Pods)

@@ -18,11 +18,11 @@ import (
 // describeResolved returns the message of the WeightsReady condition for weights without a PersistentVolumeClaim, once
 // their commit is resolved. It includes the progress of a Pod that is downloading.
 func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) string {
-	place := "each Pod"
+	location := "each Pod"
 	if record.HostPath != "" {
-		place = fmt.Sprintf("%s on each node", record.HostPath)
+		location = fmt.Sprintf("%s on each node", record.HostPath)
 	}
-	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", describeRepositories(record), place, record.Commit)
+	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", describeRepositories(record), location, record.Commit)
 	pod := initcontainer.FirstRunning(in.Pods)
 	if pod == nil {
 		return message

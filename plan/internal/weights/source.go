@@ -100,7 +100,7 @@ func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []work
 	}
 	for _, r := range in.Records {
 		switch {
-		case !isFound && in.isOwn(&r):
+		case !isFound && in.matchesSpec(&r):
 			own, isFound = r, true
 		case r.Commit != "" && len(earlier) < historyLimit:
 			r.Failures, r.LastJobTime, r.JobRemoved = 0, nil, false
@@ -111,9 +111,9 @@ func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []work
 }
 
 func isRecordOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec) bool {
-	hasSamePlace := r.ClaimName == source.ClaimName && r.HostPath == source.HostPath
+	hasSameLocation := r.ClaimName == source.ClaimName && r.HostPath == source.HostPath
 	hasSameAdditional := equality.Semantic.DeepEqual(additionalSpec(r), source.Additional)
-	return hasFilesOf(r, source) && hasSameAdditional && hasSamePlace && r.SecretName == source.SecretName && r.Image == source.Image
+	return hasFilesOf(r, source) && hasSameAdditional && hasSameLocation && r.SecretName == source.SecretName && r.Image == source.Image
 }
 
 func filesOf(r *workloadv1alpha1.WeightsStatus, namespace, commit string) weightsmount.Files {
@@ -128,7 +128,7 @@ func hasFilesOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.Weig
 // commitInAnyLocation returns the commit of the newest download of a spec's files, regardless of where they were
 // stored, or "". A user who moves a model to another volume or adds a draft model wants the same weights as before,
 // even if the branch has moved.
-func commitInAnyPlace(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) string {
+func commitInAnyLocation(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) string {
 	source := Source(spec)
 	for i := range records {
 		if r := &records[i]; r.Commit != "" && hasFilesOf(r, source) {

@@ -91,11 +91,11 @@ func (d *drainer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64
 	hasHook := p.Annotations[names.AnnotationDrainHook] != ""
 	const shortest, unchanged = 1, 0
 	switch {
-	case d.hangs(r):
+	case d.isHung(r):
 		return shortest
 	case !hasHook:
 		return unchanged
-	case failed, d.isIdleAtItsTurn(r, p), d.judge(r, p) == timedOut:
+	case failed, d.isIdleAfterPredecessors(r, p), d.drainStateOf(r, p) == timedOut:
 		return shortest
 	default:
 		return unchanged
@@ -104,7 +104,7 @@ func (d *drainer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64
 
 // isIdleAfterPredecessors reports whether a Pod has no requests left once the Pods before it in the drain order have
 // drained. That is the case if it never received requests, or receives them only through those Pods.
-func (d *drainer) isIdleAtItsTurn(r *state.Replica, p *state.Pod) bool {
+func (d *drainer) isIdleAfterPredecessors(r *state.Replica, p *state.Pod) bool {
 	return !p.HasBeenReady() || p.Index > 0 || !d.o.View.IsFront(r) && !d.g.IsKept()
 }
 
@@ -119,7 +119,7 @@ func (d *drainer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string,
 		return front
 	case p.Index > 0 && d.isDraining(r):
 		return r.Entry().Name
-	case d.judge(r, p) == awaited:
+	case d.drainStateOf(r, p) == awaited:
 		return p.Name
 	case d.selection.serving[p] != "":
 		// The Pod keeps receiving requests until its successor has the serving label.
@@ -174,7 +174,7 @@ func (d *drainer) isDraining(r *state.Replica) bool {
 
 // hasFailed reports whether a role replica is unable to finish any request. A failed probe alone does not prove that.
 func (d *drainer) hasFailed(r *state.Replica) bool {
-	if d.hangs(r) {
+	if d.isHung(r) {
 		return true
 	}
 	if own := d.o.Revisions.Get(r.Revision); own != nil && len(r.Pods) <= own.Workers(r.Role) {
@@ -199,7 +199,7 @@ func (d *drainer) hasFailed(r *state.Replica) bool {
 
 // isHung reports whether a role replica's engine is hung. The Gateway's report of a hang ends when the proxy Pods stop
 // checking the Pod, so the recovery records are consulted too.
-func (d *drainer) hangs(r *state.Replica) bool {
+func (d *drainer) isHung(r *state.Replica) bool {
 	p := r.Entry()
 	isCause := func(record workloadv1alpha1.RecoveryStatus) bool { return record.HungPod == p.Name }
 	isRecovered := p != nil && p.Removing && (d.reason(r, p) == arbiter.ReasonRecovery || d.reason(r, p) == arbiter.ReasonReplacePod)
@@ -213,7 +213,7 @@ func (d *drainer) mayHaveRequests(r *state.Replica, p *state.Pod) bool {
 		return false // New requests keep arriving, so waiting for them would never end.
 	}
 	last, hasServed := d.servedUntil(p)
-	return hasServed && d.o.Clock.IsBefore(last.Add(d.drainTime())) || d.judge(r, p) == awaited
+	return hasServed && d.o.Clock.IsBefore(last.Add(d.drainTime())) || d.drainStateOf(r, p) == awaited
 }
 
 // servedUntil returns the last time at which a Pod could receive requests, which is now if it still can. hasServed is

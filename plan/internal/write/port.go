@@ -50,8 +50,8 @@ func (s *Selection) choosePort(o *arbiter.Outcome, targets []*state.Replica) {
 // Reaches reports whether the Gateway can reach a group. It returns false if all of the group's servers listen on a
 // different port than the Gateway calls.
 func (s *Selection) Reaches(g *state.Group) bool {
-	isReached, isInDoubt := s.reached[g]
-	return isReached || !isInDoubt
+	isReached, wasChecked := s.reached[g]
+	return isReached || !wasChecked
 }
 
 // hasOtherGateway reports whether the Gateway is known not to be Gangway's own. Gangway's controller can have any name,

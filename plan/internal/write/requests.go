@@ -46,7 +46,7 @@ const (
 )
 
 // drainStateOf evaluates the Gateway's reports of open requests for one of a role replica's Pods.
-func (d *drainer) judge(r *state.Replica, p *state.Pod) drainState {
+func (d *drainer) drainStateOf(r *state.Replica, p *state.Pod) drainState {
 	if !d.followsReports(r, p) {
 		return byTimer
 	}
@@ -118,7 +118,7 @@ func (d *drainer) openRequests(waits bool) (requests []workloadv1alpha1.OpenRequ
 	for r, p := range d.g.AllPods() {
 		open, _ := d.o.Servers.Left(p.Pod)
 		last := d.lastCount(p)
-		switch v := d.judge(r, p); {
+		switch v := d.drainStateOf(r, p); {
 		case v == awaited && waits && open+last > 0:
 			since, _ := d.servedUntil(p)
 			requests = append(requests, workloadv1alpha1.OpenRequestsStatus{

@@ -73,7 +73,7 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 		}
 		return s
 	}
-	targets := slices.DeleteFunc(o.RequestTargets(), func(r *state.Replica) bool { return isWaking(o, r) })
+	targets := slices.DeleteFunc(o.RequestTargets(), func(r *state.Replica) bool { return isInColdStart(o, r) })
 	s.serving = make(map[*state.Pod]string, len(targets))
 	s.choosePort(o, targets)
 	s.renamed = slices.ContainsFunc(targets, func(r *state.Replica) bool { return r.Role != o.View.RequestRole })
@@ -117,7 +117,7 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 			n++
 		}
 		for _, r := range g.Replicas {
-			if !r.IsWhole(g.Gone) || !takesPrompts(o, r) {
+			if !r.IsWhole(g.Gone) || !isUsablePrefill(o, r) {
 				continue
 			}
 			if slices.ContainsFunc(decode[:n], func(d *state.Replica) bool { return o.WouldPair(r, nil, d, nil) }) {
@@ -131,7 +131,7 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 
 // isUsablePrefill reports whether a role replica, which must be fully Ready, is a prefill server that the Gateway can
 // use.
-func takesPrompts(o *arbiter.Outcome, r *state.Replica) bool {
+func isUsablePrefill(o *arbiter.Outcome, r *state.Replica) bool {
 	return o.IsPrefill(r) && !engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec)
 }
 
@@ -157,9 +157,9 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 // isInColdStart reports whether a Ready entry Pod must wait for the rest of its group before it receives requests.
 // Usually it would receive them while no group is serving, but for a model that scales to zero, the Gateway buffers the
 // requests instead. The wait ends at the progress deadline, after which a wrong probe is the likelier cause.
-func isWaking(o *arbiter.Outcome, r *state.Replica) bool {
-	held, p := o.ScaleToZeroCondition != nil && o.ScaleToZeroCondition.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
-	return held && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))
+func isInColdStart(o *arbiter.Outcome, r *state.Replica) bool {
+	buffersRequests, p := o.ScaleToZeroCondition != nil && o.ScaleToZeroCondition.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
+	return buffersRequests && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))
 }
 
 // routeInput returns the route's input with the chosen port, and with the serving label in the Service's selector. An

@@ -22,12 +22,12 @@ func isStandby(p *state.Pod) bool { return p.Annotations[podreport.AnnotationSta
 
 // replacement pairs the role replicas of a ServingGroup, or a single role replica, with the substitutes that are
 // waiting to take over from them.
-type replacement struct{ original, standIn []*state.Replica }
+type replacement struct{ original, substitutes []*state.Replica }
 
 // waitingReplacements returns an entry for each ServingGroup and role replica whose pending replacement has Pods.
 func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
-	replaces := func(standIn, u *target.Unit) bool {
-		return !u.Extra && u.Pool == standIn.Pool && u.Position == standIn.Position
+	replaces := func(substitute, u *target.Unit) bool {
+		return !u.Extra && u.Pool == substitute.Pool && u.Position == substitute.Position
 	}
 	for _, g := range o.Groups {
 		if g.IsPendingReplacement() && g.HasPods() {
@@ -35,13 +35,13 @@ func waitingReplacements(o *arbiter.Outcome) (all []replacement) {
 				all = append(all, replacement{o.Groups[i].Replicas, g.Replicas})
 			}
 		}
-		for standIn := range g.WantedReplicas() {
-			if !standIn.IsPendingReplacement() || !standIn.HasPods() {
+		for substitute := range g.WantedReplicas() {
+			if !substitute.IsPendingReplacement() || !substitute.HasPods() {
 				continue
 			}
 			for r := range g.WantedReplicas() {
-				if replaces(&standIn.Unit, &r.Unit) {
-					all = append(all, replacement{[]*state.Replica{r.Replica}, []*state.Replica{standIn.Replica}})
+				if replaces(&substitute.Unit, &r.Unit) {
+					all = append(all, replacement{[]*state.Replica{r.Replica}, []*state.Replica{substitute.Replica}})
 				}
 			}
 		}
@@ -62,7 +62,7 @@ func (s *Selection) findReplaced(o *arbiter.Outcome) (replaced []*state.Replica)
 			continue
 		}
 		for _, leaving := range [][]*state.Replica{pair.original, affected} {
-			if remaining, isCovered := s.targetsAfter(o, replacement{leaving, pair.standIn}, replaced); isCovered {
+			if remaining, isCovered := s.targetsAfter(o, replacement{leaving, pair.substitutes}, replaced); isCovered {
 				replaced = append(replaced, slices.DeleteFunc(slices.Clone(pair.original), func(r *state.Replica) bool {
 					return !slices.Contains(leaving, r) && (!o.View.IsFront(r) || slices.Contains(remaining, r))
 				})...)
@@ -81,17 +81,17 @@ func (s *Selection) targetsAfter(o *arbiter.Outcome, pair replacement, replaced 
 			return o.Group(r.Group.Ordinal).Gone(r) || slices.Contains(replaced, r) || slices.Contains(others, r)
 		}
 	}
-	unreliable := slices.DeleteFunc(slices.Clone(pair.standIn), func(r *state.Replica) bool { return s.canReplace(o, r) })
-	before, after := without(pair.standIn), without(slices.Concat(pair.original, unreliable))
+	unreliable := slices.DeleteFunc(slices.Clone(pair.substitutes), func(r *state.Replica) bool { return s.canReplace(o, r) })
+	before, after := without(pair.substitutes), without(slices.Concat(pair.original, unreliable))
 	shrinks := func(role workloadv1alpha1.Role) bool {
 		whole := func(replicas []*state.Replica, gone state.Gone) int {
 			return facts.Count(replicas, func(r *state.Replica) bool { return r.Role == role.Name && r.IsWhole(gone) })
 		}
-		return whole(pair.standIn, after) < min(whole(pair.original, before), int(ptr.Deref(role.Replicas, 1)))
+		return whole(pair.substitutes, after) < min(whole(pair.original, before), int(ptr.Deref(role.Replicas, 1)))
 	}
-	group := pair.standIn[0].Group
+	group := pair.substitutes[0].Group
 	stopsServing := o.View.IsServing(group, without(nil)) && !o.View.IsServing(group, after)
-	if len(unreliable) == len(pair.standIn) || stopsServing || slices.ContainsFunc(o.Spec.Template.Roles, shrinks) {
+	if len(unreliable) == len(pair.substitutes) || stopsServing || slices.ContainsFunc(o.Spec.Template.Roles, shrinks) {
 		return nil, false
 	}
 	targets = o.View.RequestTargets(after)
@@ -104,7 +104,7 @@ func (s *Selection) canReplace(o *arbiter.Outcome, r *state.Replica) bool {
 	if !r.Available || o.IsOnTerminatingNode(r) || o.IsHung(r) || o.FailsRequests(r) || !s.Reaches(r.Group) {
 		return false
 	}
-	needsLabel := o.Spec.GatewayRef != nil && (o.View.IsFront(r) || takesPrompts(o, r))
+	needsLabel := o.Spec.GatewayRef != nil && (o.View.IsFront(r) || isUsablePrefill(o, r))
 	return !needsLabel || isSelected(r.Entry())
 }
 

@@ -86,7 +86,7 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	}
 
 	strays := writer{drainer: drainer{o: o}}
-	strays.deleteSingly(func(arbiter.Proposal) bool { return true })
+	strays.deleteSinglePods(func(arbiter.Proposal) bool { return true })
 	for _, pg := range o.UnexpectedGangs() {
 		strays.delete(pg, arbiter.ReasonUnwanted)
 	}
@@ -128,13 +128,13 @@ type writer struct {
 	// pods holds the Pod writes, indexed by priority.
 	pods [target.Optional + 1][]action.Action
 	// gangMembers holds copies of the Pods whose gang metadata has been corrected and must be written.
-	members []*corev1.Pod
+	gangMembers []*corev1.Pod
 }
 
 // stages returns the group's writes in order: label changes and deletions first, then the PodGroup, the headless
 // Services, and the Pods by priority. If the group is being deleted, its PodGroup is deleted after its Pods.
 func (w *writer) stages() [][]action.Action {
-	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonStuck })
+	w.deleteSinglePods(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonStuck })
 	next := w.nextDeletions()
 	w.deletes = append(w.deletes, next.due...)
 	w.Deletions = next.awaited
@@ -142,7 +142,7 @@ func (w *writer) stages() [][]action.Action {
 	case w.g.IsKept():
 		w.completeGroup()
 	case len(w.Deletions) == 0:
-		w.deleteRest()
+		w.deleteNonPodObjects()
 	}
 	w.labels, w.Images = w.nextImageUpdates()
 	w.OpenRequests, w.Events = w.openRequests(len(w.Deletions)+len(w.Images) > 0)
@@ -161,10 +161,10 @@ func (w *writer) delete(o action.Object, reason string) {
 }
 
 // deleteSinglePods adds a deletion for each of the group's single-Pod proposals that the predicate accepts.
-func (w *writer) deleteSingly(is func(arbiter.Proposal) bool) {
+func (w *writer) deleteSinglePods(matches func(arbiter.Proposal) bool) {
 	for _, p := range w.o.PodDeletions(w.g) {
 		switch {
-		case !is(p):
+		case !matches(p):
 		case p.Reason == arbiter.ReasonStuck:
 			w.deletes = append(w.deletes, action.Action{Verb: action.ForceDelete, Object: p.Pod, Reason: p.Reason})
 		case p.Hung != nil: // The hung Pod's open requests would otherwise keep it for its entire grace period.
@@ -181,7 +181,7 @@ func (w *writer) isDeleting(o action.Object) bool {
 
 // deleteNonPodObjects deletes the Services and gangs of a group that is being deleted. A group that will be recreated
 // keeps its Services and its quota.
-func (w *writer) deleteRest() {
+func (w *writer) deleteNonPodObjects() {
 	g := w.g
 	for _, r := range g.Replicas {
 		if !g.Wanted {
@@ -214,7 +214,7 @@ func (w *writer) completeGroup() {
 			w.deleteServices(r.Replica, arbiter.ReasonUnwanted)
 		}
 	}
-	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonReplacePod && !w.isDeleting(p.Pod) })
+	w.deleteSinglePods(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonReplacePod && !w.isDeleting(p.Pod) })
 	if w.g.Target() == nil || w.g.WaitsForSwap() {
 		w.releaseQuota(arbiter.ReasonWithheld)
 		return
@@ -223,7 +223,7 @@ func (w *writer) completeGroup() {
 	for r := range w.g.WantedReplicas() {
 		if r.Target() != nil {
 			w.reconcileServices(r)
-			w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonUnwanted && p.Replica == r })
+			w.deleteSinglePods(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonUnwanted && p.Replica == r })
 			w.createPods(r)
 		}
 	}
@@ -249,13 +249,13 @@ func (w *writer) applyLayout(layout gang.Layout, reason string) {
 		// recovery.
 		w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pg, Reason: reasonDrift, Optional: schedulers.HoldsQuota(pg)})
 	}
-	w.members = layout.UpdatePods
+	w.gangMembers = layout.UpdatePods
 }
 
 // updateGangMembers adds the updates that correct the Pods' gang metadata. It skips Pods that this plan already
 // changes, because a second write would conflict. The next plan updates those Pods.
 func (w *writer) updateGangMembers() {
-	if len(w.members) == 0 {
+	if len(w.gangMembers) == 0 {
 		return
 	}
 	written := map[types.UID]bool{}
@@ -265,7 +265,7 @@ func (w *writer) updateGangMembers() {
 	for r, p := range w.g.AllPods() {
 		written[p.UID] = written[p.UID] || !w.stays(r, p) || w.isDeleting(p.Pod)
 	}
-	for _, pod := range w.members {
+	for _, pod := range w.gangMembers {
 		if !written[pod.UID] {
 			w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pod, Reason: reasonDrift})
 		}

@@ -24,7 +24,7 @@ func (p *Picker) IsPrefixAware() bool {
 
 func (p *Picker) newBalancer() Balancer {
 	if p.IsPrefixAware() {
-		return &prefixAware{work: p.memory.load, caches: &p.memory.caches, peers: p.config.Peers}
+		return &prefixAware{work: p.shared.load, caches: &p.shared.caches, peers: p.config.Peers}
 	}
 	switch p.config.Settings.Type {
 	case balancing.RoundRobin:
@@ -45,7 +45,7 @@ func (leastRequest) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *
 	best := &candidates[0]
 	for i := range candidates {
 		c := &candidates[i]
-		if own, least := c.Busy*best.weight, best.Busy*c.weight; own < least || own == least && c.turn < best.turn {
+		if own, least := c.Busy*best.weight, best.Busy*c.weight; own < least || own == least && c.pickOrder < best.pickOrder {
 			best = c
 		}
 	}
@@ -57,7 +57,7 @@ type roundRobin struct{}
 func (roundRobin) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
 	best := &candidates[0]
 	for i := range candidates {
-		if candidates[i].turn < best.turn {
+		if candidates[i].pickOrder < best.pickOrder {
 			best = &candidates[i]
 		}
 	}
@@ -66,9 +66,9 @@ func (roundRobin) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Ca
 
 type randomChoice struct{ *rand.Rand }
 
-func (b randomChoice) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
+func (r randomChoice) Choose(_ uint64, _ *prefix.Prompt, candidates []Candidate) *Candidate {
 	for {
-		if c := &candidates[b.IntN(len(candidates))]; b.Float64() < c.weight {
+		if c := &candidates[r.IntN(len(candidates))]; r.Float64() < c.weight {
 			return c
 		}
 	}

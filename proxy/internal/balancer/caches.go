@@ -22,9 +22,9 @@ const (
 // model is not polled.
 type cacheWatch struct {
 	// asker is used only by the polling goroutine. The Picker's mutex guards the other fields.
-	asker                 concurrency.Asker
-	next                  time.Time
-	isAsking, hasAnswered bool
+	asker                   concurrency.Asker
+	next                    time.Time
+	isPolling, hasResponded bool
 	// output is the engine's count of generated tokens at the last poll. A lower count reveals a restart.
 	output float64
 	// reported is the number of concurrent sequences that the engine says it can run, or zero. vLLM does not report it.
@@ -34,58 +34,58 @@ type cacheWatch struct {
 // watchCache polls an engine's cache state in the background, if a poll is due. It is called when the engine has
 // accepted a prompt.
 func (p *Picker) watchCache(at *port) {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
-	if w := &at.watch; !w.isAsking && !time.Now().Before(w.next) {
-		w.isAsking = true
-		go p.memory.askForCache(at)
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
+	if w := &at.watch; !w.isPolling && !time.Now().Before(w.next) {
+		w.isPolling = true
+		go p.shared.pollCache(at)
 	}
 }
 
-func (m *SharedState) askForCache(at *port) {
+func (ss *SharedState) pollCache(at *port) {
 	w := &at.watch
-	signal, reading, answer := w.asker.Ask(context.Background(), at.engine)
+	signal, reading, response := w.asker.Ask(context.Background(), at.engine)
 	var engine prefix.Engine
 	if signal != nil {
-		stated := signal.PrefixCache(answer)
+		stated := signal.PrefixCache(response)
 		engine = prefix.Engine{Tokens: stated.Tokens / len(at.records), KeepsNothing: stated.Disabled}
 	}
 
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	w.isAsking, w.next = false, time.Now().Add(cacheInterval)
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
+	w.isPolling, w.next = false, time.Now().Add(cacheInterval)
 	if signal == nil {
-		if !w.hasAnswered {
+		if !w.hasResponded {
 			w.next = time.Now().Add(unknownInterval)
 		}
 		return
 	}
 	hasRestarted := reading.Output < w.output
-	w.hasAnswered, w.output = true, reading.Output
+	w.hasResponded, w.output = true, reading.Output
 	if reading.Size.Origin == demand.Reported {
 		w.reported = reading.Size
 	}
 	for _, rank := range at.records {
-		m.resize(rank)
+		ss.updateSlots(rank)
 		if hasRestarted {
 			rank.history.Clear()
 		}
-		m.DescribeCache(rank, engine)
+		ss.DescribeCache(rank, engine)
 	}
 }
 
 // DescribeCache records what an engine reports about one server's prefix cache. The caller holds the mutex.
-func (m *SharedState) DescribeCache(r *Record, stated prefix.Engine) {
-	r.history.Describe(stated, &m.caches)
+func (ss *SharedState) DescribeCache(r *Record, stated prefix.Engine) {
+	r.history.Describe(stated, &ss.caches)
 }
 
 // ForgetCaches clears the cache index of a server whose engine has exited, and of the other ranks in its Pod. The Pod's
 // next engine starts with empty caches, which may have a different size.
 func (p *Picker) ForgetCaches(ended *Record) {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	ended.forgetCache()
-	for _, other := range p.memory.latest {
+	for _, other := range p.shared.latest {
 		if other.Record != ended && other.Health.SharesPod(ended.Health) {
 			other.forgetCache()
 		}
@@ -101,10 +101,10 @@ func (r *Record) forgetCache() {
 // predicted the responses' cache hits. With prefill and decode, it describes the prefill servers.
 func (p *Picker) Caches() (tokens []int, _ prefix.Accuracy) {
 	p = cmp.Or(p.config.Prefill, p)
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	for _, s := range p.config.Servers {
-		tokens = append(tokens, p.memory.caches.CacheTokens(&s.history.Cache))
+		tokens = append(tokens, p.shared.caches.CacheTokens(&s.history.Cache))
 	}
-	return tokens, p.memory.caches.Accuracy
+	return tokens, p.shared.caches.Accuracy
 }

@@ -50,7 +50,7 @@ func longPrompt(t *testing.T, topic string) *prefix.Prompt {
 // isCached reports whether the picture of a server has a prompt, and leaves it so.
 func isCached(at Target, p *prefix.Prompt) bool {
 	defer at.Server.history.End(1, true)
-	return at.Server.history.Begin(prefix.Sequence{ID: 1, Prompt: p}, &at.Picker.memory.caches).Uncached < 2000
+	return at.Server.history.Begin(prefix.Sequence{ID: 1, Prompt: p}, &at.Picker.shared.caches).Uncached < 2000
 }
 
 func TestARestartedEngineHasAnEmptyCache(t *testing.T) {
@@ -94,7 +94,7 @@ func TestTheCallsOfPeersTakeRoomUntilTheyEnd(t *testing.T) {
 		"of Gangway 0.4.0":      {false, func(Target) {}, false},
 	} {
 		at, prompt := oneServer(nil), longPrompt(t, "first ")
-		at.Picker.memory.DescribeCache(at.Server, prefix.Engine{Tokens: 10_000})
+		at.Picker.shared.DescribeCache(at.Server, prefix.Engine{Tokens: 10_000})
 		at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2, Prompt: prompt, TellsEnd: tc.tellsEnd})
 		tc.then(at)
 		for i := range 10 {

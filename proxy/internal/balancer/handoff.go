@@ -31,7 +31,7 @@ func (p *Picker) findInRoles(id uint64) (*Record, *SharedState) {
 	if r == nil && p.config.Prefill != nil {
 		return p.config.Prefill.findInRoles(id)
 	}
-	return r, p.memory
+	return r, p.shared
 }
 
 // Export implements prefixsync.Index.Export for a server of either role. It holds the mutex only while it copies the segment.
@@ -61,7 +61,7 @@ func (p *Picker) Import(server uint64, s prefixsync.Segment) (prefixes int, _ er
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	// With the peer's token count, this Pod's first poll of the engine can detect a restart that the peer has not noticed.
-	if w := &r.port.watch; !w.hasAnswered {
+	if w := &r.port.watch; !w.hasResponded {
 		w.output = s.Output
 	}
 	return r.history.Merge(segment, &m.caches), nil

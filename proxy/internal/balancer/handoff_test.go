@@ -77,7 +77,7 @@ func TestANewPodInheritsThePrefillSpeed(t *testing.T) {
 			"a Pod with its own measurement": {measured(time.Second / 2), 2 * prompt.Size()},
 		} {
 			copyIndex(t, old.Picker, tc.next.Picker, old.Server.ID)
-			if speed, isMeasured := tc.next.Picker.memory.load.PrefillSpeed(demand.Main); !isMeasured || math.Abs(speed-float64(tc.want)) > 1 {
+			if speed, isMeasured := tc.next.Picker.shared.load.PrefillSpeed(demand.Main); !isMeasured || math.Abs(speed-float64(tc.want)) > 1 {
 				t.Errorf("%s: the speed is %g (measured: %t), want %d", name, speed, isMeasured, tc.want)
 			}
 		}

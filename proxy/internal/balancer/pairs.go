@@ -57,7 +57,7 @@ func (p *Picker) PickPair(r *Request, needsPair bool, now time.Time) (prefillInd
 	if partner == nil {
 		partner = p.choose(leastRequest{}, r.Affinity, inOtherReplicas(decode, r.Tried))
 	} else {
-		partner = p.besidePeers(leastRequest{}, r, partner, decode, now)
+		partner = p.moveIfFull(leastRequest{}, r, partner, decode, now)
 	}
 	return int(chosen.index), int(partner.index)
 }
@@ -72,10 +72,10 @@ func (p *Picker) pairCandidates(r *Request, needsPair bool, now time.Time) (pref
 			return nil, nil
 		}
 		discountOwnWork(r, decode)
-		decode = p.trusted(decode, r.SlotsAt, now)
+		decode = p.avoidFailedVersion(decode, r.SlotsAt, now)
 		if i := slices.IndexFunc(decode, func(s Candidate) bool { return s.ID == r.First }); i >= 0 {
 			decode = decode[i : i+1]
-		} else if own := ownOf(r.Affinity, decode); own != nil {
+		} else if own := stickyCandidates(r.Affinity, decode); own != nil {
 			decode = own
 		}
 		prefill = p.config.Prefill.partnersOf(decode, subset, r.TriedPrefill, now)
@@ -116,7 +116,7 @@ func (p *Picker) partnersOf(decode []Candidate, among *modelrenames.Subset, trie
 	}
 	prefill := p.candidates(scope{names: among}, skipped, now)
 	if !slices.ContainsFunc(decode, hasFailedVersion) {
-		prefill = p.trusted(prefill, 0, now)
+		prefill = p.avoidFailedVersion(prefill, 0, now)
 	}
 	for i := range prefill {
 		s, pool := &prefill[i], pools[prefill[i].Pool]
@@ -129,10 +129,10 @@ func (p *Picker) partnersOf(decode []Candidate, among *modelrenames.Subset, trie
 // are healthy.
 func (p *Picker) HasPair(r *Request, needsPair bool) (found, isHealthy bool) {
 	now := time.Now()
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
-	p.config.Prefill.memory.mu.Lock()
-	defer p.config.Prefill.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
+	p.config.Prefill.shared.mu.Lock()
+	defer p.config.Prefill.shared.mu.Unlock()
 	prefill, decode := p.pairCandidates(r, needsPair, now)
 	found = len(prefill) > 0
 	return found, found && prefill[0].isHealthy(now) && decode[0].isHealthy(now)
@@ -146,7 +146,7 @@ func (p *Picker) PickInPool(a *Affinity, pool int, tried []*Record, now time.Tim
 			skipped = append(skipped, s.Record)
 		}
 	}
-	decode := p.trusted(p.candidates(p.scopeOf(a), skipped, now), 0, now)
+	decode := p.avoidFailedVersion(p.candidates(p.scopeOf(a), skipped, now), 0, now)
 	if len(decode) == 0 {
 		return None
 	}

@@ -41,15 +41,15 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 		return None
 	}
 	discountOwnWork(r, candidates)
-	candidates = p.trusted(candidates, r.SlotsAt, now)
+	candidates = p.avoidFailedVersion(candidates, r.SlotsAt, now)
 	if r.AvoidsFailing {
 		// Servers that have just failed look idle, because they fail requests immediately.
 		candidates = without(candidates, func(s Candidate) bool { return s.failing })
 	}
 	if first := withID(candidates, r.First); first != nil {
-		return int(p.besidePeers(p.balancer, r, first, candidates, now).index)
+		return int(p.moveIfFull(p.balancer, r, first, candidates, now).index)
 	}
-	own := ownOf(r.Affinity, candidates)
+	own := stickyCandidates(r.Affinity, candidates)
 	if own == nil {
 		if preferred := p.firstOf(r.Preferred, r.Tried, now); preferred != None {
 			own = atPort(candidates, p.config.Servers[preferred].port.id)
@@ -69,7 +69,7 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	// A retry, or a request that skips prefill, holds queue slots although the queue has not chosen its server. Prefer
 	// engines with a free slot.
 	if r.SlotsAt != 0 && p.IsPrefixAware() {
-		candidates = p.withRoom(candidates, 1, now)
+		candidates = p.withFreeSlots(candidates, 1, now)
 	}
 	return int(p.choose(p.balancer, r.Affinity, candidates).index)
 }
@@ -77,7 +77,7 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 // candidates returns the untried servers within the scope that are in the best health tier. The slice is reused, so it
 // is valid only until the next call or until the mutex is released.
 func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Candidate {
-	list, best, window := p.memory.scratch[:0], math.MaxInt, p.config.Settings.SlowStart
+	list, best, window := p.shared.scratch[:0], math.MaxInt, p.config.Settings.SlowStart
 	for i := range p.config.Servers {
 		s := &p.config.Servers[i]
 		tier := s.tier(now)
@@ -98,7 +98,7 @@ func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Cand
 		}
 		list = append(list, Candidate{Server: s, index: int32(i), Busy: float64(busy), weight: weight, failing: failures > 0})
 	}
-	p.memory.scratch = list
+	p.shared.scratch = list
 	return list
 }
 
@@ -135,7 +135,7 @@ func withID(candidates []Candidate, id uint64) *Candidate {
 // stickyCandidates returns the candidates at the address to which a session or a stored response ties a request, or
 // nil. If one rank at that address is known to have generated the stored response and is not failing, it returns only
 // that rank.
-func ownOf(a *Affinity, candidates []Candidate) []Candidate {
+func stickyCandidates(a *Affinity, candidates []Candidate) []Candidate {
 	ranks := atPort(candidates, cmp.Or(a.Pinned, a.Session))
 	for i := 0; a.Response != 0 && i < len(ranks); i++ {
 		if !ranks[i].failing && ranks[i].history.HasName(a.Response) {
@@ -205,9 +205,9 @@ func discountOwnWork(r *Request, candidates []Candidate) {
 // caller holds the mutex.
 func (p *Picker) choose(b Balancer, a *Affinity, candidates []Candidate) *Candidate {
 	chosen := p.sampleForNewVersion(b.Choose(a.Key, a.Prompt, candidates), a.Prompt, candidates)
-	p.memory.turns++
+	p.shared.picks++
 	// A server with a lower weight skips some rounds.
-	chosen.turn = p.memory.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
+	chosen.pickOrder = p.shared.picks + int64((1/chosen.weight-1)*float64(len(candidates)-1))
 	return chosen
 }
 
@@ -215,8 +215,8 @@ func (p *Picker) choose(b Balancer, a *Affinity, candidates []Candidate) *Candid
 // these count, since the others may not suit the request.
 func (p *Picker) HasAlternative(r *Request) bool {
 	now, within := time.Now(), p.scopeOf(r.Affinity)
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	return slices.ContainsFunc(p.config.Servers, func(s Server) bool {
 		return s.isHealthy(now) && within.has(&s) && !slices.Contains(r.Tried, s.Record) &&
 			(len(r.Preferred) == 0 || slices.Contains(r.Preferred, s.Address))
@@ -227,8 +227,8 @@ func (p *Picker) HasAlternative(r *Request) bool {
 // probe.
 func (p *Picker) HasHealthyServer() bool {
 	now := time.Now()
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	return slices.ContainsFunc(p.config.Servers, func(s Server) bool { return s.tier(now) == 0 })
 }
 
@@ -244,8 +244,8 @@ func (p *Picker) HasTriedAll(r *Request) bool {
 // Continues reports whether a session can stay on its server: the server is healthy, is not being removed, and does not
 // run a failed version. session is the value of Affinity.Session.
 func (p *Picker) Continues(session uint64) bool {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	return slices.ContainsFunc(p.config.Servers, func(s Server) bool {
 		return s.port.id == session && s.tier(time.Now()) == 0 && s.Version != balancing.FailedVersion
 	})
@@ -254,8 +254,8 @@ func (p *Picker) Continues(session uint64) bool {
 // PickAny returns the index of a random server that is not draining, or None. It prefers an available server to an
 // unhealthy server.
 func (p *Picker) PickAny() int {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	fallback := None
 	for _, i := range p.random.Perm(len(p.config.Servers)) {
 		s := &p.config.Servers[i]

@@ -65,7 +65,7 @@ type Record struct {
 	slots int
 	// pickOrder is the server's position in the round-robin order. It increases when the server is chosen, and the
 	// lowest value goes next.
-	turn int64
+	pickOrder int64
 	// lastVersionError is when this server, as part of a rollout's new version, last returned an error that can count
 	// against that version.
 	lastVersionError time.Time
@@ -104,10 +104,10 @@ type Port struct {
 // NewRecords returns the records of the servers behind a port, in the order of their ranks.
 func NewRecords(described Port) []*Record {
 	p := &port{id: affinity.Hash(described.Address), address: described.Address, stated: described.Stated, engine: described.Engine}
-	turns := described.Seed.For("turns at " + described.Address)
+	order := described.Seed.For("turns at " + described.Address)
 	for rank, work := range described.Loads {
 		// The initial order is random, so that the proxy Pods do not all start with the same server.
-		p.records = append(p.records, &Record{ID: work.ID(), Rank: rank, Load: work, Health: described.Health[rank], port: p, turn: -turns.Int64()})
+		p.records = append(p.records, &Record{ID: work.ID(), Rank: rank, Load: work, Health: described.Health[rank], port: p, pickOrder: -order.Int64()})
 	}
 	return p.records
 }
@@ -136,7 +136,7 @@ type SharedState struct {
 	// algorithm.
 	balancer     Balancer
 	balancerType string
-	turns        int64
+	picks        int64
 	scratch      []Candidate
 	samples      samples
 	// lastVersionError is the latest lastVersionError of any Record.
@@ -153,7 +153,7 @@ func NewSharedState(mu *sync.Mutex, work *load.Backend) *SharedState {
 // Picker chooses among the servers of one Config.
 type Picker struct {
 	config   Config
-	memory   *SharedState
+	shared   *SharedState
 	balancer Balancer
 	random   *rand.Rand
 	// recordsByID returns the Records of all servers, including unrouted ones, by ID. Messages from other proxy Pods
@@ -163,18 +163,18 @@ type Picker struct {
 
 // NewPicker returns a Picker for config, which becomes the backend's latest Config. Open requests can keep using
 // earlier Pickers.
-func (m *SharedState) NewPicker(config Config) *Picker {
-	p := &Picker{config: config, memory: m, random: config.Seed.For(config.Name)}
+func (ss *SharedState) NewPicker(config Config) *Picker {
+	p := &Picker{config: config, shared: ss, random: config.Seed.For(config.Name)}
 	p.recordsByID = sync.OnceValue(p.findRecords)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.balancer == nil || m.balancerType != config.Settings.Type {
-		m.balancer, m.balancerType = p.newBalancer(), config.Settings.Type
+	ss.mu.Lock()
+	defer ss.mu.Unlock()
+	if ss.balancer == nil || ss.balancerType != config.Settings.Type {
+		ss.balancer, ss.balancerType = p.newBalancer(), config.Settings.Type
 	}
-	p.balancer, m.latest, m.caches.Servers = m.balancer, config.Servers, len(config.Servers)
-	m.settings, m.isPrefill = config.Settings, config.Settings.PrefillDecode != nil && config.Prefill == nil
+	p.balancer, ss.latest, ss.caches.Servers = ss.balancer, config.Servers, len(config.Servers)
+	ss.settings, ss.isPrefill = config.Settings, config.Settings.PrefillDecode != nil && config.Prefill == nil
 	for _, s := range config.Servers {
-		m.resize(s.Record)
+		ss.updateSlots(s.Record)
 	}
 	return p
 }
@@ -196,9 +196,9 @@ func (p *Picker) WithPod(tried []*Record, failed *Record) []*Record {
 	if !failed.Health.HasPod() || !slices.Contains(tried, failed) {
 		return tried
 	}
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
-	for _, other := range p.memory.latest {
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
+	for _, other := range p.shared.latest {
 		if other.Health.SharesPod(failed.Health) && !slices.Contains(tried, other.Record) {
 			tried = append(tried, other.Record)
 		}

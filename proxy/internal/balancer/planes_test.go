@@ -89,10 +89,10 @@ type call struct {
 
 // send picks a server and begins a call, as package upstream does.
 func (p *plane) send(prompt *prefix.Prompt) *call {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	c := &call{server: p.Pick(&Request{Affinity: &Affinity{Prompt: prompt}}, time.Now())}
-	c.Target = Target{Picker: p.Picker, Server: p.config.Servers[c.server].Record, Work: new(p.memory.load.NewWork(load.Weight{}))}
+	c.Target = Target{Picker: p.Picker, Server: p.config.Servers[c.server].Record, Work: new(p.shared.load.NewWork(load.Weight{}))}
 	c.Work.BeginCall(c.Server.Load)
 	c.Begin(c.Target, prompt, p.output, time.Now())
 	return c
@@ -103,8 +103,8 @@ func (c *call) answer(firstToken, whole time.Duration) {
 	time.Sleep(firstToken)
 	c.Computed(c.Target)
 	time.Sleep(whole - firstToken)
-	c.Picker.memory.mu.Lock()
-	defer c.Picker.memory.mu.Unlock()
+	c.Picker.shared.mu.Lock()
+	defer c.Picker.shared.mu.Unlock()
 	c.End(c.Target)
 	c.Work.MeasureResponseTime()
 	c.Work.EndCall(true)

@@ -21,34 +21,34 @@ type prefixAware struct {
 	servers []prefix.Server
 }
 
-func (b *prefixAware) Choose(_ uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
+func (a *prefixAware) Choose(_ uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
 	hasCallsOfPeers := func(c Candidate) bool { return c.history.OfPeers() > 0 }
-	if prompt == nil && b.picker == nil && !slices.ContainsFunc(candidates, hasCallsOfPeers) {
+	if prompt == nil && a.picker == nil && !slices.ContainsFunc(candidates, hasCallsOfPeers) {
 		return leastRequest{}.Choose(0, nil, candidates)
 	}
-	return &candidates[b.readyPicker().Pick(prompt, b.describe(candidates))]
+	return &candidates[a.readyPicker().Pick(prompt, a.describe(candidates))]
 }
 
-func (b *prefixAware) readyPicker() *prefix.Picker {
-	if b.picker == nil {
-		b.picker = &prefix.Picker{Model: b.caches}
+func (a *prefixAware) readyPicker() *prefix.Picker {
+	if a.picker == nil {
+		a.picker = &prefix.Picker{Model: a.caches}
 	}
-	b.picker.Informed = b.peers.Joined()
-	return b.picker
+	a.picker.Informed = a.peers.Joined()
+	return a.picker
 }
 
 // describe converts the candidates into the input for prefix.Picker. The result is valid until the next call.
-func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
+func (a *prefixAware) describe(candidates []Candidate) []prefix.Server {
 	now := time.Now()
-	b.servers = b.servers[:0]
+	a.servers = a.servers[:0]
 	for i := range candidates {
 		c := &candidates[i]
-		b.servers = append(b.servers, prefix.Server{
-			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy + float64(c.history.OfPeers()), Weight: c.weight,
-			SlotWait: b.engineWait(c, now), Failing: c.failing, TieBreaker: c.turn, History: &c.history,
+		a.servers = append(a.servers, prefix.Server{
+			ID: c.ID, Ahead: a.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy + float64(c.history.OfPeers()), Weight: c.weight,
+			SlotWait: a.engineWait(c, now), Failing: c.failing, TieBreaker: c.pickOrder, History: &c.history,
 		})
 	}
-	return b.servers
+	return a.servers
 }
 
 // UsesPrompts reports whether Affinity.Prompt can affect the choice, which requires prefix-aware load balancing and
@@ -80,13 +80,13 @@ func (p *Picker) Explain(name modelrenames.Name) []Estimate {
 		return nil
 	}
 	now := time.Now()
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	subset := p.config.Names.Servers(name)
-	candidates := p.trusted(p.candidates(scope{names: subset}, nil, now), 0, now)
+	candidates := p.avoidFailedVersion(p.candidates(scope{names: subset}, nil, now), 0, now)
 	if prefill != nil {
-		prefill.memory.mu.Lock()
-		defer prefill.memory.mu.Unlock()
+		prefill.shared.mu.Lock()
+		defer prefill.shared.mu.Unlock()
 		candidates = prefill.partnersOf(candidates, subset, nil, now)
 	}
 	if len(candidates) == 0 {

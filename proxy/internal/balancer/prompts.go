@@ -22,12 +22,12 @@ type SentPrompt struct {
 	forecast prefix.Forecast
 	// isPending is true while the prompt counts as unprocessed work that later prompts must wait for. The Picker's
 	// mutex guards it.
-	isAhead bool
+	isPending bool
 	// ignoresOutput is true if further output does not show when the prompt was processed, for example after the first
 	// output or after an error.
-	isPast bool
+	ignoresOutput bool
 	// isRejected is true if the server did not process the prompt, so the prompt is not in its cache.
-	isRefused bool
+	isRejected bool
 	// waitsForSlot is true if the engine was full when the call began, so the time to first token does not show how
 	// fast the engine processes prompts.
 	waitsForSlot bool
@@ -59,10 +59,10 @@ const (
 // Begin records that a prompt was sent to a server, regardless of how the server was chosen, and tells the other proxy
 // Pods. The caller holds the mutex.
 func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now time.Time) {
-	*s = SentPrompt{id: rand.Uint64() | 1, isAhead: true, isPast: output == BeforePrompt}
+	*s = SentPrompt{id: rand.Uint64() | 1, isPending: true, ignoresOutput: output == BeforePrompt}
 	further := max(0, t.Work.SequencesAt(t.Server.Load)-1)
 	s.waitsForSlot = t.Server.slots > 0 && t.Server.Load.Sequences()+t.Server.history.OfPeers() > t.Server.slots
-	s.forecast = t.Server.history.Begin(prefix.Sequence{ID: s.id, Prompt: prompt, Began: now, Further: further}, &t.Picker.memory.caches)
+	s.forecast = t.Server.history.Begin(prefix.Sequence{ID: s.id, Prompt: prompt, Began: now, Further: further}, &t.Picker.shared.caches)
 	t.Work.BeginPrompt(load.Prompt{ID: s.id, Uncached: s.forecast.Uncached, Streamed: output == AfterPrompt}, now)
 	s.tellPeers(t, prefixsync.Notice{Prompt: prompt, TellsEnd: true, Further: further})
 }
@@ -74,7 +74,7 @@ func (s *SentPrompt) Occupy(t Target) {
 	if !t.Picker.IsPrefixAware() || !t.Picker.config.Peers.Joined() {
 		return
 	}
-	*s = SentPrompt{id: rand.Uint64() | 1, isPast: true, onlyOccupies: true}
+	*s = SentPrompt{id: rand.Uint64() | 1, ignoresOutput: true, onlyOccupies: true}
 	s.tellPeers(t, prefixsync.Notice{Occupies: true, Further: max(0, t.Work.SequencesAt(t.Server.Load)-1)})
 }
 
@@ -85,7 +85,7 @@ func (s *SentPrompt) Uncached() int { return s.forecast.Uncached }
 // success may trigger a poll of the engine's cache state.
 func (s *SentPrompt) Responded(t Target, status int) {
 	if status/100 != 2 {
-		s.isPast, s.isRefused = true, true // An error says nothing about the speed of the model.
+		s.ignoresOutput, s.isRejected = true, true // An error says nothing about the speed of the model.
 	} else if s.id != 0 && !s.onlyOccupies {
 		t.Picker.watchCache(t.Server.port)
 	}
@@ -93,19 +93,19 @@ func (s *SentPrompt) Responded(t Target, status int) {
 
 // Failed records that the call has failed. If the call produced no output, its prompt is assumed not to be in the
 // server's cache.
-func (s *SentPrompt) Failed(hadOutput bool) { s.isRefused = !hadOutput }
+func (s *SentPrompt) Failed(hadOutput bool) { s.isRejected = !hadOutput }
 
 // Computed records that the server has processed the prompt. It is called for each output from the server, but locks
 // the mutex only for the first.
 func (s *SentPrompt) Computed(t Target) {
-	if s.isPast || s.id == 0 {
+	if s.ignoresOutput || s.id == 0 {
 		return
 	}
-	s.isPast = true
-	t.Picker.memory.mu.Lock()
-	defer t.Picker.memory.mu.Unlock()
-	if s.isAhead {
-		s.isAhead = false
+	s.ignoresOutput = true
+	t.Picker.shared.mu.Lock()
+	defer t.Picker.shared.mu.Unlock()
+	if s.isPending {
+		s.isPending = false
 		t.Work.EndPrompt(s.id, !s.waitsForSlot)
 		s.tellPeers(t, prefixsync.Notice{})
 	}
@@ -116,17 +116,17 @@ func (s *SentPrompt) End(t Target) {
 	if s.id == 0 {
 		return
 	}
-	if s.isAhead {
-		s.isAhead = false
+	if s.isPending {
+		s.isPending = false
 		t.Work.EndPrompt(s.id, false)
 	}
-	t.Server.history.End(s.id, s.isRefused)
-	s.tellPeers(t, prefixsync.Notice{Ended: true, Refused: s.isRefused})
+	t.Server.history.End(s.id, s.isRejected)
+	s.tellPeers(t, prefixsync.Notice{Ended: true, Refused: s.isRejected})
 }
 
 // Learn corrects the server's cache index with the token usage that the server reported for the complete response.
 func (s *SentPrompt) Learn(t Target, u prefix.Usage) {
-	m := t.Picker.memory
+	m := t.Picker.shared
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	t.Server.history.Learn(s.forecast, u, &m.caches)
@@ -135,8 +135,8 @@ func (s *SentPrompt) Learn(t Target, u prefix.Usage) {
 // CachedShare returns the fraction of this prompt, from 0 to 1, that the server's response to the given API operation
 // is expected to report as cached.
 func (s *SentPrompt) CachedShare(t Target, operation string) float64 {
-	t.Picker.memory.mu.Lock()
-	defer t.Picker.memory.mu.Unlock()
+	t.Picker.shared.mu.Lock()
+	defer t.Picker.shared.mu.Unlock()
 	return t.Server.history.CachedShare(s.forecast, operation)
 }
 
@@ -163,7 +163,7 @@ func (p *Picker) NoteStoredResponse(server uint64, id string) {
 // Hear applies a notice from another proxy Pod to the server's load and cache index. It ignores a notice about a server
 // that belongs to neither role.
 func (p *Picker) Hear(n prefixsync.Notice) {
-	r, m := p.recordsByID()[n.Server], p.memory
+	r, m := p.recordsByID()[n.Server], p.shared
 	if r == nil {
 		if p.config.Prefill != nil {
 			p.config.Prefill.Hear(n)
@@ -193,8 +193,8 @@ func (p *Picker) Hear(n prefixsync.Notice) {
 // LosePeers marks all calls from other proxy Pods as ended on this role's servers, because the notices that would end
 // them may never arrive.
 func (p *Picker) LosePeers() {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	for _, s := range p.config.Servers {
 		s.history.EndThoseOfPeers()
 	}

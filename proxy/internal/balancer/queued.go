@@ -31,8 +31,8 @@ type Offer struct {
 
 // AppendUsable appends the servers in the best health tier to list. A queue admits requests to these servers.
 func (p *Picker) AppendUsable(list []Usable) []Usable {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	now := time.Now()
 	for _, s := range p.candidates(scope{}, nil, now) {
 		list = append(list, Usable{Server: s.Load, AwaitsProbe: s.Health.AwaitsProbe(now), IsLastResort: hasFailedVersion(s)})
@@ -46,8 +46,8 @@ func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
 	if prefill == nil {
 		return list
 	}
-	prefill.memory.mu.Lock()
-	defer prefill.memory.mu.Unlock()
+	prefill.shared.mu.Lock()
+	defer prefill.shared.mu.Unlock()
 	now := time.Now()
 	for i := range prefill.config.Servers {
 		if s := &prefill.config.Servers[i]; s.tier(now) == 0 {
@@ -61,8 +61,8 @@ func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
 // version are idle because requests avoid them, so they count only if there are no others.
 func (p *Picker) AppendPromptServers(list []*load.Server) []*load.Server {
 	reader := cmp.Or(p.config.Prefill, p)
-	reader.memory.mu.Lock()
-	defer reader.memory.mu.Unlock()
+	reader.shared.mu.Lock()
+	defer reader.shared.mu.Unlock()
 	now := time.Now()
 	for _, s := range without(reader.candidates(scope{}, nil, now), hasFailedVersion) {
 		if reader == p || s.tier(now) == 0 { // Without a healthy prefill server, the decode servers may process the prompts.
@@ -79,8 +79,8 @@ const AnyServer = 0
 // prefill and decode, it ignores the ID and uses the prefill server that has cached the most.
 func (p *Picker) Uncached(id uint64, prompt *prefix.Prompt) int {
 	reader := cmp.Or(p.config.Prefill, p)
-	reader.memory.mu.Lock()
-	defer reader.memory.mu.Unlock()
+	reader.shared.mu.Lock()
+	defer reader.shared.mu.Unlock()
 	least := prompt.Size()
 	for _, s := range reader.config.Servers {
 		if s.ID == id || id == AnyServer || reader != p {
@@ -100,13 +100,13 @@ func (p *Picker) QueueCountsPrompts() bool {
 // server will do. only is true if the request must use that server, regardless of the server's Offer.
 func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, only bool) {
 	within := p.scopeOf(&a)
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	candidates := p.candidates(within, nil, time.Now())
 	if a.Pinned == 0 {
 		candidates = p.withoutFailedVersion(candidates, func(s Candidate) bool { return offer(s.ID).Now })
 	}
-	own := ownOf(&a, candidates)
+	own := stickyCandidates(&a, candidates)
 	switch {
 	case len(own) == 1:
 		return own[0].ID, true

@@ -16,14 +16,14 @@ const (
 	noticeDelay = 250 * time.Millisecond
 	// assumedResponseTime is used while the typical response time is unknown. Like other waits in a pick, it is
 	// expressed as the prompt bytes that an engine could process in that time.
-	assumedAnswer = 1 << 20
+	assumedResponseTime = 1 << 20
 )
 
 // updateSlots recomputes a server's number of slots. Slots are not tracked for a prefill server, because its sequences
 // end as soon as their prompts are processed. The caller holds the mutex.
-func (m *SharedState) resize(s *Record) {
-	if !m.isPrefill {
-		s.slots = slotsOf(s, m.settings)
+func (ss *SharedState) updateSlots(s *Record) {
+	if !ss.isPrefill {
+		s.slots = slotsOf(s, ss.settings)
 	}
 }
 
@@ -76,23 +76,23 @@ func (c *Candidate) inEngine(peers int, now time.Time) int {
 // filled that engine and another server would respond sooner. The request's slots then move with it. The queue knows
 // only this Pod's share of each engine: shares overlap while slots are free, and they assume that each proxy Pod
 // spreads its requests evenly.
-func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidates []Candidate, now time.Time) *Candidate {
+func (p *Picker) moveIfFull(b Balancer, r *Request, given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
 	isTied := r.Pinned != 0 || r.Session != 0 || r.Preferred != nil
 	if peers == 0 || given.ID != r.SlotsAt || isTied || !p.IsPrefixAware() || given.inEngine(peers, now) < p.queueSlots(given) {
 		return given
 	}
 	full := *given // Copy it, because withFreeSlots overwrites the candidates.
-	choices := p.withRoom(candidates, 1, now)
+	choices := p.withFreeSlots(candidates, 1, now)
 	if len(choices) == len(candidates) {
 		if r.IsPart {
-			return p.aheadOfUnsent(given, candidates, now)
+			return p.borrowUnsentSlot(given, candidates, now)
 		}
 		return given
 	}
 	// Prefer engines with capacity for all the request's sequences. If there are none, one free slot at least lets the
 	// response begin.
-	choices = p.withRoom(choices, full.own, now)
+	choices = p.withFreeSlots(choices, full.own, now)
 	// Keep the full engine as an option. It may have the prompt cached, and the balancer weighs that against the wait
 	// for a slot.
 	if _, weighsCaches := b.(*prefixAware); weighsCaches && r.Prompt != nil {
@@ -104,7 +104,7 @@ func (p *Picker) besidePeers(b Balancer, r *Request, given *Candidate, candidate
 
 // withFreeSlots keeps the candidates whose engines have free slots for the given number of sequences. If none has, it
 // keeps them all. The backend must have a queue.
-func (p *Picker) withRoom(candidates []Candidate, sequences int, now time.Time) []Candidate {
+func (p *Picker) withFreeSlots(candidates []Candidate, sequences int, now time.Time) []Candidate {
 	peers := p.config.Peers.Peers()
 	return without(candidates, func(c Candidate) bool { return c.inEngine(peers, now)+sequences > p.queueSlots(&c) })
 }
@@ -113,26 +113,26 @@ func (p *Picker) queueSlots(c *Candidate) int {
 	if q := p.config.Settings.Queue; !q.FollowsEngines {
 		return c.Load.PartOf(q.RequestsPerServer)
 	}
-	return p.memory.load.SlotsOf(c.Load)
+	return p.shared.load.SlotsOf(c.Load)
 }
 
 // engineWait estimates how long a request would wait inside the engine for a free slot. The result is the value for
 // prefix.Server.SlotWait, and is expressed as the prompt bytes that the engine could process in that time.
-func (b *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
+func (a *prefixAware) engineWait(c *Candidate, now time.Time) float64 {
 	slots := cmp.Or(c.slotsByQueue, c.slots)
 	if slots == 0 {
 		return 0
 	}
-	mustEnd := c.inEngine(b.peers.Peers(), now) + 1 - slots
+	mustEnd := c.inEngine(a.peers.Peers(), now) + 1 - slots
 	if mustEnd <= 0 {
 		return 0
 	}
-	answers := float64(mustEnd) / float64(slots)
-	took, bytes := b.work.UsualResponseTime()
+	responses := float64(mustEnd) / float64(slots)
+	took, bytes := a.work.UsualResponseTime()
 	if bytes == 0 {
-		return answers * assumedAnswer
+		return responses * assumedResponseTime
 	}
 	// Sequences that began together also end together, and no slot is expected to be free before the oldest sequence
 	// has run for the typical response time.
-	return bytes * max(answers, 1-now.Sub(c.history.FirstBegan()).Seconds()/took.Seconds())
+	return bytes * max(responses, 1-now.Sub(c.history.FirstBegan()).Seconds()/took.Seconds())
 }

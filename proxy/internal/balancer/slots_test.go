@@ -100,15 +100,15 @@ func TestAListOfShortPromptsKeepsPeersFromItsEngine(t *testing.T) {
 		all := newPlanes(t, 2, 2, balancing.Settings{Stated: &balancing.Sizing{Flags: map[string]demand.Size{"0": size, "1": size}}})
 		sender, peer := all[0], all[1]
 		list := &call{Target: Target{Picker: sender.Picker, Server: sender.config.Servers[0].Record}}
-		sender.memory.mu.Lock()
-		list.Work = new(sender.memory.load.NewWork(load.Weight{Sequences: 10}))
+		sender.shared.mu.Lock()
+		list.Work = new(sender.shared.load.NewWork(load.Weight{Sequences: 10}))
 		list.Work.BeginCall(list.Server.Load)
 		list.Occupy(list.Target)
-		sender.memory.mu.Unlock()
+		sender.shared.mu.Unlock()
 		picks := func() (servers []int) {
 			time.Sleep(time.Second)
-			peer.memory.mu.Lock()
-			defer peer.memory.mu.Unlock()
+			peer.shared.mu.Lock()
+			defer peer.shared.mu.Unlock()
 			for range 4 {
 				servers = append(servers, peer.Pick(&Request{Affinity: &Affinity{}}, time.Now()))
 			}
@@ -140,9 +140,9 @@ func TestARequestLeavesAnEngineThatPeersHaveFilled(t *testing.T) {
 				p.Hear(prefixsync.Notice{Server: p.config.Servers[i].ID, ID: 1, Occupies: true, Further: sequences - 1})
 			}
 			time.Sleep(time.Second)
-			p.memory.mu.Lock()
-			defer p.memory.mu.Unlock()
-			given, work := p.config.Servers[0], new(p.memory.load.NewWork(load.Weight{Sequences: 2}))
+			p.shared.mu.Lock()
+			defer p.shared.mu.Unlock()
+			given, work := p.config.Servers[0], new(p.shared.load.NewWork(load.Weight{Sequences: 2}))
 			work.BeginCall(given.Load)
 			if got := p.Pick(&Request{Affinity: &Affinity{}, Work: work, First: given.ID, SlotsAt: given.ID}, time.Now()); got != tc.want {
 				t.Errorf("%s: the request goes to server %d, want %d", name, got, tc.want)

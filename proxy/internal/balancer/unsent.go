@@ -9,7 +9,7 @@ import "time"
 //
 // Other requests must not do this. The slots that they would find usually belong to requests that are about to be sent,
 // so they would give up their cached prefix and still have to wait.
-func (p *Picker) aheadOfUnsent(given *Candidate, candidates []Candidate, now time.Time) *Candidate {
+func (p *Picker) borrowUnsentSlot(given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
 	freeSlots := func(c *Candidate) int {
 		return p.queueSlots(c) - c.inEngine(peers, now) + max(0, c.Load.Unsent()-c.own)

@@ -24,7 +24,7 @@ func TestOnlyAPartOfAListUsesTheSlotOfAnUnsentRequest(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			p := newPlanes(t, 2, len(tc.ofPeer), balancing.Settings{Queue: balancing.Queue{RequestsPerServer: 4}})[0]
 			admit := func(at Server) *load.Work {
-				work := new(p.memory.load.NewWork(load.Weight{}))
+				work := new(p.shared.load.NewWork(load.Weight{}))
 				work.HoldSlots(load.Slots{Count: 1}, at.Load)
 				return work
 			}
@@ -35,8 +35,8 @@ func TestOnlyAPartOfAListUsesTheSlotOfAnUnsentRequest(t *testing.T) {
 				}
 			}
 			time.Sleep(time.Second)
-			p.memory.mu.Lock()
-			defer p.memory.mu.Unlock()
+			p.shared.mu.Lock()
+			defer p.shared.mu.Unlock()
 			given := p.config.Servers[0]
 			request := &Request{Affinity: &Affinity{}, Work: admit(given), First: given.ID, SlotsAt: given.ID, IsPart: tc.isPart}
 			if got := p.Pick(request, time.Now()); got != tc.want {

@@ -28,7 +28,7 @@ type samples struct {
 // such as all requests with tools, often share a prefix, and would otherwise reach the new version only after the last
 // old server is gone. The caller holds the mutex.
 func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
-	versions, count := p.config.Settings.Versions, &p.memory.samples
+	versions, count := p.config.Settings.Versions, &p.shared.samples
 	if versions == nil || prompt == nil || chosen.Version != balancing.OldVersion || !p.IsPrefixAware() {
 		return chosen
 	}
@@ -39,7 +39,7 @@ func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, c
 		return chosen
 	}
 	drawn := &candidates[p.random.IntN(len(candidates))]
-	if drawn.Version != balancing.NewVersion || drawn.slotWait > chosen.slotWait || !p.hasRoom(drawn, p.config.Peers.Peers(), time.Now()) {
+	if drawn.Version != balancing.NewVersion || drawn.slotWait > chosen.slotWait || !p.hasFreeSlot(drawn, p.config.Peers.Peers(), time.Now()) {
 		return chosen
 	}
 	count.taken++
@@ -48,29 +48,29 @@ func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, c
 
 // errorSampleWindow is how long after its last server error a new-version server can be returned by
 // DrawAvoidedNewServer.
-const errorMemory = time.Minute
+const errorSampleWindow = time.Minute
 
 // NoteErrorOfNewServer records that a server of a rollout's new version has returned an error that can count against
 // that version.
 func (p *Picker) NoteErrorOfNewServer(r *Record, now time.Time) {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
-	r.lastVersionError, p.memory.lastVersionError = now, now
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
+	r.lastVersionError, p.shared.lastVersionError = now, now
 }
 
 // DrawAvoidedNewServer draws a random server. It returns that server if it runs the rollout's new version, has
 // capacity, and is ejected or penalized for recent server errors. Otherwise it returns nil. An avoided server is
 // therefore drawn about as often as with random load balancing.
 func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
-	if len(p.config.Servers) == 0 || now.Sub(p.memory.lastVersionError) > errorMemory {
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
+	if len(p.config.Servers) == 0 || now.Sub(p.shared.lastVersionError) > errorSampleWindow {
 		return nil
 	}
 	s := &p.config.Servers[p.random.IntN(len(p.config.Servers))]
-	fault := s.Health.AvoidedFor(now)
-	isAvoided := fault == health.Failing || fault == health.Healthy && s.Health.RecentFailures(now) > 0
-	if !isAvoided || now.Sub(s.lastVersionError) > errorMemory || !p.canTakeSample(s, now) {
+	mode := s.Health.AvoidedFor(now)
+	isAvoided := mode == health.Failing || mode == health.Healthy && s.Health.RecentFailures(now) > 0
+	if !isAvoided || now.Sub(s.lastVersionError) > errorSampleWindow || !p.canTakeSample(s, now) {
 		return nil
 	}
 	return s.Record
@@ -79,8 +79,8 @@ func (p *Picker) DrawAvoidedNewServer(now time.Time) *Record {
 // DrawNewServer returns a random server of the rollout's new version that has capacity and is either healthy or avoided
 // only for its errors. It returns nil if there is none.
 func (p *Picker) DrawNewServer(now time.Time) *Record {
-	p.memory.mu.Lock()
-	defer p.memory.mu.Unlock()
+	p.shared.mu.Lock()
+	defer p.shared.mu.Unlock()
 	for _, i := range p.random.Perm(len(p.config.Servers)) {
 		if s := &p.config.Servers[i]; s.Health.AvoidedFor(now) <= health.Failing && p.canTakeSample(s, now) {
 			return s.Record
@@ -90,15 +90,15 @@ func (p *Picker) DrawNewServer(now time.Time) *Record {
 }
 
 func (p *Picker) canTakeSample(s *Server, now time.Time) bool {
-	return s.Version == balancing.NewVersion && !s.Draining && p.hasRoom(&Candidate{Server: s}, p.config.Peers.Peers(), now)
+	return s.Version == balancing.NewVersion && !s.Draining && p.hasFreeSlot(&Candidate{Server: s}, p.config.Peers.Peers(), now)
 }
 
 func hasFailedVersion(c Candidate) bool { return c.Version == balancing.FailedVersion }
 
 // withoutFailedVersion removes the servers of a rollout version that has failed requests, provided that another
 // candidate has a free slot.
-func (p *Picker) withoutFailedVersion(candidates []Candidate, hasRoom func(Candidate) bool) []Candidate {
-	isBetter := func(c Candidate) bool { return !hasFailedVersion(c) && hasRoom(c) }
+func (p *Picker) withoutFailedVersion(candidates []Candidate, hasFreeSlot func(Candidate) bool) []Candidate {
+	isBetter := func(c Candidate) bool { return !hasFailedVersion(c) && hasFreeSlot(c) }
 	if p.config.Settings.Versions == nil || !slices.ContainsFunc(candidates, isBetter) {
 		return candidates
 	}
@@ -108,7 +108,7 @@ func (p *Picker) withoutFailedVersion(candidates []Candidate, hasRoom func(Candi
 // avoidFailedVersion removes the servers of a failed rollout version while another engine has a free slot. It keeps
 // them if the queue has given the request a slot on one of them (slotsAt), because that means the other servers had no
 // slot.
-func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) []Candidate {
+func (p *Picker) avoidFailedVersion(candidates []Candidate, slotsAt uint64, now time.Time) []Candidate {
 	if p.config.Settings.Versions == nil {
 		return candidates
 	}
@@ -117,15 +117,15 @@ func (p *Picker) trusted(candidates []Candidate, slotsAt uint64, now time.Time) 
 	}
 	// Pass 0 peers: a guess at what other proxy Pods have just sent is no reason to choose a version that is known to
 	// fail.
-	return p.withoutFailedVersion(candidates, func(c Candidate) bool { return p.hasRoom(&c, 0, now) })
+	return p.withoutFailedVersion(candidates, func(c Candidate) bool { return p.hasFreeSlot(&c, 0, now) })
 }
 
 // hasFreeSlot reports whether an engine would start another request immediately. It is always true if the engine's
 // number of slots is unknown. peers is the number of other proxy Pods that are assumed to have just sent as much as
 // this Pod.
-func (p *Picker) hasRoom(c *Candidate, peers int, now time.Time) bool {
+func (p *Picker) hasFreeSlot(c *Candidate, peers int, now time.Time) bool {
 	slots := c.slots
-	if slots == 0 && !p.memory.isPrefill && p.config.Settings.Queue.RequestsPerServer > 0 {
+	if slots == 0 && !p.shared.isPrefill && p.config.Settings.Queue.RequestsPerServer > 0 {
 		slots = p.queueSlots(c)
 	}
 	return slots == 0 || c.inEngine(peers, now) < slots

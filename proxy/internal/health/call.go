@@ -26,11 +26,11 @@ type Call struct {
 	number, lastBeforeEnd uint64
 	// response inspects the server's response, and client identifies the request's sender. Both are set only for
 	// inference requests.
-	answer *responsewatch.Response
-	client string
+	response *responsewatch.Response
+	client   string
 	// waitingSince is when the call began or last had output, as an offset from Server.created.
-	heard time.Duration
-	waits waits
+	waitingSince time.Duration
+	waits        waits
 	// abortCallsBefore is the value of Group.abortCalls when the call began.
 	abortCallsBefore uint32
 	hasOwnID         bool
@@ -41,13 +41,13 @@ type Call struct {
 	// awaitsEngine is true if the response requires the engine to run the model.
 	awaitsEngine bool
 	// hasFallback is true if another backend gets the request when this backend fails.
-	hasStandIn bool
+	hasFallback bool
 	// beganWhileEjected is true for the probe of an ejected server, and for calls that went to an ejected server
 	// because no better server was available. isProbe is true only for the probe.
 	beganWhileEjected, isProbe bool
 	// hasVerdict is true once the call's result has been counted, so that later reports are ignored. isUnattributed is
 	// true if that result is a failure that the request itself may have caused.
-	judged, doubted bool
+	hasVerdict, isUnattributed bool
 	// complete is true once the whole response has arrived, and ended once End was called.
 	complete, ended bool
 }
@@ -67,13 +67,13 @@ type Request struct {
 func (c *Call) Begin(to ConfiguredServer, r Request, now time.Time) {
 	s := to.Server
 	*c = Call{
-		server: s, draining: to.Draining, heard: now.Sub(s.created), beganWhileEjected: s.ejectedFor != Healthy,
+		server: s, draining: to.Draining, waitingSince: now.Sub(s.created), beganWhileEjected: s.ejectedFor != Healthy,
 		hasOwnID: r.HasOwnID, abortCallsBefore: s.group.abortCalls.Load(), isProbe: s.AwaitsProbe(now),
 	}
 	c.waits.sequences = classOf(int64(r.Sequences / fewSequences))
 	s.port.Log.begin(c, r.IsolationState, now)
-	if s.owed != nil {
-		s.owed[c] = now
+	if s.awaitingOutput != nil {
+		s.awaitingOutput[c] = now
 	}
 	if c.isProbe {
 		s.group.beginProbe(s, now)
@@ -98,23 +98,23 @@ func (c *Call) ranks() []*Server {
 // ofPrefill is true for a call to a prefill server.
 func (c *Call) Expect(asked *responsewatch.Call, r *http.Request, ofPrefill bool) {
 	c.awaitsEngine, c.client = c.server.group.isModel && asked.AwaitsEngine(), asked.Client
-	c.hasStandIn = asked.HasFallback
+	c.hasFallback = asked.HasFallback
 	c.waits.first = waitKindOf(asked, r, ofPrefill)
 }
 
 // Follow attaches the response watcher, from which the call learns whether the engine has produced output.
-func (c *Call) Follow(answer *responsewatch.Response) { c.answer = answer }
+func (c *Call) Follow(response *responsewatch.Response) { c.response = response }
 
 // End stops tracking the call on its server. The caller holds the mutex.
 func (c *Call) End() {
 	s := c.server
 	c.ended = true
-	delete(s.owed, c)
+	delete(s.awaitingOutput, c)
 	s.port.Log.end(c)
 	for _, rank := range c.ranks() {
 		rank.watch.remove(c)
 	}
-	if c.isProbe && s.inEngine && !c.doubted { // If this probe did not reach the engine, the next request becomes the probe.
+	if c.isProbe && s.failedInEngine && !c.isUnattributed { // If this probe did not reach the engine, the next request becomes the probe.
 		s.nextProbe = time.Now()
 	}
 }
@@ -123,7 +123,7 @@ func (c *Call) End() {
 func (c *Call) HasEnded() bool { return c.ended }
 
 // HasVerdict reports whether the call's result has already been counted for the server's health.
-func (c *Call) HasVerdict() bool { return c.judged }
+func (c *Call) HasVerdict() bool { return c.hasVerdict }
 
 // IsComplete reports whether the whole response has arrived.
 func (c *Call) IsComplete() bool { return c.complete }
@@ -133,7 +133,7 @@ func (c *Call) RunsEngine() bool { return c.awaitsEngine }
 
 // Responded updates the server's health when the response headers arrive.
 func (c *Call) Responded(r *http.Response) {
-	if refused := r.StatusCode/100 == 4; refused {
+	if rejected := r.StatusCode/100 == 4; rejected {
 		c.awaitsEngine = false
 	}
 	// Headers do not prove that the engine works, so they do not readmit a Silent server.
@@ -146,7 +146,7 @@ func (c *Call) Responded(r *http.Response) {
 	if c.server.group.isModel {
 		c.readmit(Unavailable, Lost)
 	}
-	c.doubt()
+	c.failUnattributed()
 }
 
 // IsServerError reports whether a response indicates that the server is broken: a 5xx status, or the gRPC status
@@ -166,14 +166,14 @@ func (c *Call) Succeeded() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	if s.ejectedFor == Healthy && c.showsRecovery() {
-		s.streak, s.doubts, s.ejections, s.inEngine = 0, serverUnattributedFailures{}, 0, false
+		s.streak, s.unattributed, s.ejections, s.failedInEngine = 0, serverUnattributedFailures{}, 0, false
 	}
 	if c.awaitsEngine {
 		s.lastSuccess, s.lastClient = time.Now(), c.client
-		s.keptWith, s.failedClients, s.stalledAnswers = Healthy, nil, 0
+		s.keptWith, s.failedClients, s.stalledResponses = Healthy, nil, 0
 		c.measureGaps()
 	}
-	c.judged, c.complete = true, true
+	c.hasVerdict, c.complete = true, true
 }
 
 // Broke updates the server's health after a connection error, or after the request's context has ended.
@@ -189,7 +189,7 @@ func (c *Call) Broke(ctx context.Context, err error) {
 	case unsent != nil, tcpconn.IsLost(err):
 		c.fail(Lost)
 	default:
-		c.failOrDoubt()
+		c.failIfAccepted()
 	}
 }
 
@@ -199,19 +199,19 @@ func (c *Call) Failed(f *inference.Failure) {
 	case f.EngineEnded(), f.Stopping():
 		c.fail(Lost)
 	case f.Full(), f.ByClient(), f.Aborted() && c.mayBeAbortedByClient():
-		c.judged = true
+		c.hasVerdict = true
 	default:
-		c.failOrDoubt()
+		c.failIfAccepted()
 	}
 }
 
 // failIfAccepted counts a failure against the server if the call has had output, because the engine has then accepted
 // the request. Otherwise it records an unattributed failure.
-func (c *Call) failOrDoubt() {
-	if c.answer.HasOutput() {
+func (c *Call) failIfAccepted() {
+	if c.response.HasOutput() {
 		c.fail(Failing)
 	} else {
-		c.doubt()
+		c.failUnattributed()
 	}
 }
 
@@ -229,21 +229,21 @@ func (c *Call) Stalled() {
 // consecutive responses for an ejection. The server is then treated as Failing. If it were Silent, the first token of
 // each new response would readmit it.
 func (c *Call) noteStall() (keepsStalling bool) {
-	if c.judged || c.waits.outputs == 0 {
+	if c.hasVerdict || c.waits.outputs == 0 {
 		return false
 	}
 	s := c.server
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
-	s.stalledAnswers++
-	return s.stalledAnswers >= s.group.config.Outliers.Failures
+	s.stalledResponses++
+	return s.stalledResponses >= s.group.config.Outliers.Failures
 }
 
 // Aborted handles a response that the engine has aborted. It reports whether a client may have requested the abort. If
 // not, the abort counts as a server failure.
 func (c *Call) Aborted() (byClient bool) {
 	if c.mayBeAbortedByClient() {
-		c.judged = true
+		c.hasVerdict = true
 		return true
 	}
 	c.fail(Failing)
@@ -271,7 +271,7 @@ func (c *Call) Crashed() { c.fail(Lost) }
 // isPaused asks vLLM whether a trainer has paused it to load new weights. In that case, aborted responses are expected,
 // and their clients resume them later.
 func (s *Server) isPaused() bool {
-	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), livenessTimeout)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "/is_paused", nil) //nolint:gocritic // The transports take nil for no body.
 	if err != nil {

@@ -48,7 +48,7 @@ func (g *Group) StopChecks(last, next Checks) {
 				s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), false)
 			}
 			s.stopChecks, s.failsPathCheck = nil, false
-			s.tokenCheck, s.owed = inferenceprobe.ResultWithStatus{}, nil
+			s.tokenCheck, s.awaitingOutput = inferenceprobe.ResultWithStatus{}, nil
 			g.load.SetHung(s.port.Loads[s.rank], false)
 		}
 	}
@@ -72,7 +72,7 @@ func (g *Group) StartChecks(checks Checks) {
 			go s.checkPath(ctx, checks.Settings)
 		}
 		if checks.Settings.Generate {
-			s.tokenCheck, s.owed = inferenceprobe.ResultWithStatus{Result: inferenceprobe.Working}, map[*Call]time.Time{}
+			s.tokenCheck, s.awaitingOutput = inferenceprobe.ResultWithStatus{Result: inferenceprobe.Working}, map[*Call]time.Time{}
 			go s.checkToken(ctx, checks.Settings)
 		}
 	}
@@ -188,14 +188,14 @@ func (s checkedServer) Send(r *http.Request) (*http.Response, error) { return s.
 func (s checkedServer) Accepts(ctx context.Context) bool { return s.port.Client.Connect(ctx) == nil }
 
 func (s checkedServer) HeardSince(t time.Time) bool {
-	heard := time.Duration(s.heard.Load())
+	heard := time.Duration(s.lastOutput.Load())
 	return heard > 0 && s.created.Add(heard).After(t)
 }
 
 func (s checkedServer) HasRequestWithoutOutput(before time.Time) bool {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
-	for _, began := range s.owed {
+	for _, began := range s.awaitingOutput {
 		if began.Before(before) {
 			return true
 		}

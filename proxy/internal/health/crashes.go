@@ -17,15 +17,15 @@ import (
 
 // livenessTimeout is how long a server gets to respond when the proxy asks whether its engine has crashed. The HTTP
 // server of a crashed engine responds immediately.
-const lifeCheckTimeout = time.Second
+const livenessTimeout = time.Second
 
 // CallLog tracks the calls to a server, or to all ranks of a role replica, so that the quarantine can tell which
 // requests were open at a crash. The zero value is ready for use.
 type CallLog struct {
 	// crashes is the server's record in the quarantine, which owns it. The Group's mutex guards the other fields.
-	deaths requestquarantine.Server
-	calls  requestquarantine.Calls
-	open   int
+	crashes requestquarantine.Server
+	calls   requestquarantine.Calls
+	open    int
 	// peerAfter is the sequence number of the latest local call at the time when another proxy Pod last sent the server
 	// a prompt.
 	peerAfter uint64
@@ -38,24 +38,24 @@ type markedCall struct {
 	requestquarantine.IsolationState
 	// isolationEnds is when the call stops keeping other suspects (requests that may have crashed a server) off this
 	// server. It is zero unless the call is a suspect that has had no output.
-	trialEnds time.Time
+	isolationEnds time.Time
 }
 
 // begin assigns the call a sequence number and counts it as open. It also marks the call if the request is a suspect or
 // part of a prompt list.
-func (log *CallLog) begin(c *Call, standing requestquarantine.IsolationState, now time.Time) {
+func (log *CallLog) begin(c *Call, state requestquarantine.IsolationState, now time.Time) {
 	log.calls.Last++
 	log.open++
 	c.number = log.calls.Last
-	if standing == (requestquarantine.IsolationState{}) {
+	if state == (requestquarantine.IsolationState{}) {
 		return
 	}
 	if log.marked == nil {
 		log.marked = map[*Call]*markedCall{}
 	}
-	log.marked[c] = &markedCall{IsolationState: standing}
-	if standing.IsSuspect {
-		log.marked[c].trialEnds = now.Add(requestquarantine.IsolationTime)
+	log.marked[c] = &markedCall{IsolationState: state}
+	if state.IsSuspect {
+		log.marked[c].isolationEnds = now.Add(requestquarantine.IsolationTime)
 	}
 }
 
@@ -63,12 +63,12 @@ func (log *CallLog) begin(c *Call, standing requestquarantine.IsolationState, no
 func (log *CallLog) noteWork(call uint64) { log.calls.LastWorked = max(log.calls.LastWorked, call) }
 
 // awaitsOutput reports whether a call is open, or the latest call has ended without output.
-func (log *CallLog) owesOutput() bool { return log.open > 0 || log.calls.Last > log.calls.LastWorked }
+func (log *CallLog) awaitsOutput() bool { return log.open > 0 || log.calls.Last > log.calls.LastWorked }
 
 func (log *CallLog) noteFirstOutput(c *Call) {
 	log.noteWork(c.number)
 	if m := log.marked[c]; m != nil {
-		m.trialEnds = time.Time{}
+		m.isolationEnds = time.Time{}
 	}
 }
 
@@ -80,13 +80,13 @@ func (log *CallLog) end(c *Call) {
 
 // hasOtherRequests reports whether c shares its server with other requests, including requests from other proxy Pods.
 // Parts of c's own prompt list do not count.
-func (log *CallLog) hasOtherRequests(c *Call, standing requestquarantine.IsolationState) bool {
+func (log *CallLog) hasOtherRequests(c *Call, state requestquarantine.IsolationState) bool {
 	others := log.open
 	if !c.ended {
 		others--
 	}
 	for other, m := range log.marked {
-		if other != c && m.IsPart && m.Key == standing.Key {
+		if other != c && m.IsPart && m.Key == state.Key {
 			others--
 		}
 	}
@@ -99,11 +99,11 @@ func (log *CallLog) hasOtherRequests(c *Call, standing requestquarantine.Isolati
 func (s *Server) NoteCallOfPeer() { s.port.Log.peerAfter = s.port.Log.calls.Last }
 
 // InQuarantine returns the server's crash record, which identifies the server in the request quarantine.
-func (s *Server) InQuarantine() *requestquarantine.Server { return &s.port.Log.deaths }
+func (s *Server) InQuarantine() *requestquarantine.Server { return &s.port.Log.crashes }
 
 // AsFailure completes f with the details of this call, for reporting to the quarantine. It returns nil if the server
 // was removed from its backend or is draining, as in a rollout, because then no request caused the server to stop.
-func (c *Call) AsFailure(f requestquarantine.Failure, standing requestquarantine.IsolationState) []requestquarantine.Failure {
+func (c *Call) AsFailure(f requestquarantine.Failure, state requestquarantine.IsolationState) []requestquarantine.Failure {
 	p, mu := c.server.port, c.server.group.mu
 	mu.Lock()
 	defer mu.Unlock()
@@ -111,7 +111,7 @@ func (c *Call) AsFailure(f requestquarantine.Failure, standing requestquarantine
 		return nil
 	}
 	log := p.Log
-	f.Server, f.Call, f.Calls, f.WasShared = &log.deaths, c.number, log.calls, log.hasOtherRequests(c, standing)
+	f.Server, f.Call, f.Calls, f.WasShared = &log.crashes, c.number, log.calls, log.hasOtherRequests(c, state)
 	f.Calls.Last = cmp.Or(c.lastBeforeEnd, f.Calls.Last)
 	f.Ask = func() (requestquarantine.Health, uint64) {
 		health := p.askHealth()
@@ -136,7 +136,7 @@ func (s *Server) HasCrashedSince(since time.Time) bool {
 
 // askHealth checks whether the engine at the port is alive. It implements requestquarantine.Failure.Ask.
 func (p *port) askHealth() requestquarantine.Health {
-	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), livenessTimeout)
 	defer cancel()
 	health, err := p.readHealth(ctx)
 	_, acceptsNoConnection := errors.AsType[*tcpconn.ConnectError](err)

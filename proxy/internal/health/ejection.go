@@ -51,7 +51,7 @@ func (g *Group) Configure(config Config) {
 	g.config = config
 	for _, m := range config.Servers {
 		if m.ejectedFor.mayBeDueToRequests() && !g.canSpare(m) {
-			g.keep(m.Server, m.ejectedFor, time.Now())
+			g.keepDespiteFailure(m.Server, m.ejectedFor, time.Now())
 		}
 	}
 }
@@ -73,7 +73,7 @@ func (g *Group) Ejected() (n int) {
 // fail counts a failure against the server, and ejects the server if necessary. It does nothing if the call already has
 // a verdict.
 func (c *Call) fail(f FailureMode) {
-	if c.judged {
+	if c.hasVerdict {
 		return
 	}
 	if f == Lost {
@@ -87,7 +87,7 @@ func (c *Call) fail(f FailureMode) {
 // countFailure counts a failure against the server, and ejects the server if necessary. The caller holds the mutex.
 func (c *Call) countFailure(f FailureMode) {
 	s, g, now := c.server, c.server.group, time.Now()
-	s.inEngine = f != Unavailable && (s.inEngine || c.awaitsEngine)
+	s.failedInEngine = f != Unavailable && (s.failedInEngine || c.awaitsEngine)
 	if f.mayBeDueToRequests() {
 		s.streak, s.lastFailure = s.streak+1, now
 		s.noteFailedClient(c.client)
@@ -99,11 +99,11 @@ func (c *Call) countFailure(f FailureMode) {
 	case f == Failing && s.streak < g.config.Outliers.Failures:
 		s.endEjection("its probe has reached it, and too few requests have failed")
 	case f.mayBeDueToRequests() && !g.canSpare(ConfiguredServer{s, c.draining}):
-		g.keep(s, f, now)
+		g.keepDespiteFailure(s, f, now)
 	default:
 		g.eject(s, f, now)
 	}
-	c.judged, c.isProbe = true, false
+	c.hasVerdict, c.isProbe = true, false
 }
 
 // eject ejects a server. For Unavailable and Lost, it also ejects the other ranks in the server's Pod. The caller holds
@@ -116,10 +116,10 @@ func (g *Group) eject(s *Server, f FailureMode, now time.Time) {
 	}
 	first, longest := g.ejectionTimes(f)
 	length := min(first<<min(s.ejections, 5), longest)
-	s.noteEjection(reasonsOfFaults[f], "probeAfter", length.String())
+	s.noteEjection(failureReasons[f], "probeAfter", length.String())
 	until, ejections := now.Add(length), s.ejections+1
-	for _, each := range g.sharing(f, s) {
-		each.ejectedFor, each.nextProbe, each.ejections, each.inEngine = f, until, ejections, s.inEngine
+	for _, each := range g.affectedServers(f, s) {
+		each.ejectedFor, each.nextProbe, each.ejections, each.failedInEngine = f, until, ejections, s.failedInEngine
 		each.keptWith = Healthy
 	}
 	g.nextProbe = until
@@ -128,7 +128,7 @@ func (g *Group) eject(s *Server, f FailureMode, now time.Time) {
 // endEjection readmits the server, if it is ejected. The caller holds the mutex.
 func (s *Server) endEjection(because string) {
 	if s.ejectedFor != Healthy {
-		s.noteReturn(reasonsOfFaults[s.ejectedFor], because)
+		s.noteReturn(failureReasons[s.ejectedFor], because)
 		s.ejectedFor = Healthy
 	}
 }
@@ -155,7 +155,7 @@ func (g *Group) beginProbe(s *Server, now time.Time) {
 	if s.ejectedFor == Silent {
 		wait = max(wait, g.config.Outliers.MaxEjection()) // The long wait is harmless: if the engine works, this probe's output ends the ejection.
 	}
-	for _, each := range g.sharing(s.ejectedFor, s) {
+	for _, each := range g.affectedServers(s.ejectedFor, s) {
 		each.nextProbe = now.Add(wait)
 	}
 }
@@ -163,7 +163,7 @@ func (g *Group) beginProbe(s *Server, now time.Time) {
 // readmit ends the server's ejection if its failure mode is one that the call's response has disproved. A call that
 // began before the ejection is ignored, because it does not show that the server has recovered.
 func (c *Call) readmit(disproved ...FailureMode) {
-	if !c.beganWhileEjected || c.judged {
+	if !c.beganWhileEjected || c.hasVerdict {
 		return
 	}
 	g := c.server.group
@@ -171,7 +171,7 @@ func (c *Call) readmit(disproved ...FailureMode) {
 	defer g.mu.Unlock()
 	if f := c.server.ejectedFor; slices.Contains(disproved, f) && c.showsRecovery() {
 		c.server.endEjection("it has answered a request")
-		for _, s := range g.sharing(f, c.server) {
+		for _, s := range g.affectedServers(f, c.server) {
 			if s.ejectedFor == f {
 				s.ejectedFor = Healthy
 			}
@@ -181,7 +181,7 @@ func (c *Call) readmit(disproved ...FailureMode) {
 
 // showsRecovery reports whether a success of this call proves that the server has recovered. After failures in the
 // engine, a request that the HTTP server handles by itself, such as /health, proves nothing.
-func (c *Call) showsRecovery() bool { return c.awaitsEngine || !c.server.inEngine }
+func (c *Call) showsRecovery() bool { return c.awaitsEngine || !c.server.failedInEngine }
 
 // canSpare reports whether enough servers remain available if the candidate is ejected. Bad requests fail everywhere,
 // and must not eject all servers.
@@ -217,7 +217,7 @@ func (g *Group) podOf(s *Server) []*Server {
 
 // affectedServers returns the servers that a failure of s applies to: only s if bad requests can cause the failure
 // mode, and otherwise all ranks in its Pod. The caller holds the mutex.
-func (g *Group) sharing(f FailureMode, s *Server) []*Server {
+func (g *Group) affectedServers(f FailureMode, s *Server) []*Server {
 	if f.mayBeDueToRequests() {
 		return []*Server{s}
 	}

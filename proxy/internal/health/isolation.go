@@ -14,24 +14,24 @@ import (
 const (
 	// maxIsolationWait is how long a request that needs isolation waits for a suitable server. After that, it can use
 	// any server.
-	maxTrialWait = 30 * time.Second
+	maxIsolationWait = 30 * time.Second
 	// isolationPollInterval is how often a request that needs isolation checks for a suitable server.
-	trialInterval = 100 * time.Millisecond
+	isolationPollInterval = 100 * time.Millisecond
 )
 
 // AwaitIsolation makes a suspect (a request that may have crashed a server) or a part of a prompt list wait until it
 // may start on a server. It calls tryAssign repeatedly until that returns true. It returns false if the wait times out,
 // in which case the request can use any server.
-func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, place func() bool) (isPlaced bool, _ error) {
-	for deadline := time.Now().Add(maxTrialWait); time.Now().Before(deadline); {
-		listAnswered := r.ListResponded()
-		isPlaced = place()
-		if isPlaced {
+func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, tryAssign func() bool) (isAssigned bool, _ error) {
+	for deadline := time.Now().Add(maxIsolationWait); time.Now().Before(deadline); {
+		listResponded := r.ListResponded()
+		isAssigned = tryAssign()
+		if isAssigned {
 			return true, nil
 		}
 		select {
-		case <-time.After(trialInterval):
-		case <-listAnswered:
+		case <-time.After(isolationPollInterval):
+		case <-listResponded:
 		case <-ctx.Done():
 			return false, ctx.Err()
 		}
@@ -45,31 +45,31 @@ func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, place fun
 
 // BarredFor returns the indexes of the servers on which the quarantine's isolation rules do not allow the request to
 // start now.
-func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPrefill bool) (barred []int) {
-	standing := r.IsolationState()
-	if standing.IsPart {
+func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPrefill bool) (excluded []int) {
+	state := r.IsolationState()
+	if state.IsPart {
 		for _, s := range servers {
 			r.NoteWaiting(s.InQuarantine(), g.load.WaitedUntil(s.port.Loads[s.rank]))
 		}
 	}
 	only, isStale := r.ListServers(ofPrefill)
-	if only == nil && !isStale && !standing.IsSuspect {
+	if only == nil && !isStale && !state.IsSuspect {
 		return nil
 	}
 	var taken map[*CallLog]bool
-	if standing.IsSuspect {
+	if state.IsSuspect {
 		var ofCopy *CallLog
-		taken, ofCopy = g.findSuspects(standing, servers)
+		taken, ofCopy = g.findSuspects(state, servers)
 		if ofCopy != nil { // Send identical requests to the same server. On different servers, each copy could crash its own server.
-			only, taken = []*requestquarantine.Server{&ofCopy.deaths}, nil
+			only, taken = []*requestquarantine.Server{&ofCopy.crashes}, nil
 		}
 	}
 	for i, s := range servers {
 		if isStale || taken[s.port.Log] || only != nil && !slices.Contains(only, s.InQuarantine()) {
-			barred = append(barred, i)
+			excluded = append(excluded, i)
 		}
 	}
-	return barred
+	return excluded
 }
 
 // findSuspects searches the servers for open suspects (requests that may have crashed a server). taken marks the
@@ -82,7 +82,7 @@ func (g *Group) findSuspects(suspect requestquarantine.IsolationState, servers [
 		log := s.port.Log
 		for _, open := range log.marked {
 			if open.Key != suspect.Key {
-				taken[log] = taken[log] || now.Before(open.trialEnds)
+				taken[log] = taken[log] || now.Before(open.isolationEnds)
 			} else if !suspect.IsPart {
 				ofCopy = log
 			}

@@ -53,8 +53,8 @@ func (m *model) begin(r *requestquarantine.Request, indexes ...int) (tracked, er
 	}
 	chosen := indexes[0]
 	_, err := AwaitIsolation(m.t.Context(), r, func() bool {
-		barred := m.BarredFor(r, servers, false)
-		i := slices.IndexFunc(indexes, func(i int) bool { return !slices.Contains(barred, i) })
+		excluded := m.BarredFor(r, servers, false)
+		i := slices.IndexFunc(indexes, func(i int) bool { return !slices.Contains(excluded, i) })
 		if i >= 0 {
 			chosen = indexes[i]
 		}
@@ -133,8 +133,8 @@ func TestASuspectDoesNotWaitForEver(t *testing.T) {
 	withModel(t, 3, func(m *model) {
 		m.makeSuspects("a", "b")
 		r, start := m.track("a"), time.Now()
-		isPlaced, err := AwaitIsolation(m.t.Context(), r, func() bool { return false })
-		if waited := time.Since(start); isPlaced || err != nil || waited != maxTrialWait {
+		isAssigned, err := AwaitIsolation(m.t.Context(), r, func() bool { return false })
+		if waited := time.Since(start); isAssigned || err != nil || waited != maxIsolationWait {
 			t.Errorf("the suspect has waited for %s with the error %v", waited, err)
 		}
 		ctx, leave := context.WithCancel(context.Background())
@@ -240,8 +240,8 @@ func TestAfterAFailureAListBeginsOnOneServer(t *testing.T) {
 func TestAServerThatTakesNoPartIsNoPlaceOfATrial(t *testing.T) {
 	withModel(t, 6, func(m *model) {
 		part := m.split("list", "")
-		refused := m.expectBegin(0, part(), 0)
-		refused.request.NotTaken(refused.server.InQuarantine())
+		rejected := m.expectBegin(0, part(), 0)
+		rejected.request.NotTaken(rejected.server.InQuarantine())
 		m.expectBegin(0, part(), 1)
 		m.expectBegin(0, part(), 2)
 		m.expectBegin(requestquarantine.IsolationTime, part(), 3)

@@ -16,14 +16,14 @@ const (
 	failsTokenCheck Reason = "token_check"
 )
 
-var reasonsOfFaults = [...]Reason{Failing: "failing", Silent: "silent", Unavailable: "unavailable", Lost: "lost"}
+var failureReasons = [...]Reason{Failing: "failing", Silent: "silent", Unavailable: "unavailable", Lost: "lost"}
 
 // Reason returns why the server is ejected or which health check it fails, or "" if neither applies. The caller holds
 // the mutex.
 func (s *Server) Reason() Reason {
 	switch {
 	case s.ejectedFor != Healthy:
-		return reasonsOfFaults[s.ejectedFor]
+		return failureReasons[s.ejectedFor]
 	case s.failsPathCheck:
 		return failsPathCheck
 	case s.tokenCheck.Result.IsFailure():
@@ -63,7 +63,7 @@ func NewJournal(registry prometheus.Registerer) *Journal {
 				"`unavailable`, `lost`, `path_check`, or `token_check`.",
 		}, []string{"reason"}),
 	}
-	for _, reason := range append([]Reason{failsPathCheck, failsTokenCheck}, reasonsOfFaults[Failing:]...) {
+	for _, reason := range append([]Reason{failsPathCheck, failsTokenCheck}, failureReasons[Failing:]...) {
 		j.reasons.WithLabelValues(string(reason))
 	}
 	return j

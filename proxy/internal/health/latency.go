@@ -30,7 +30,7 @@ type output uint8
 const (
 	firstToken output = iota
 	nextToken
-	wholeAnswer
+	wholeResponse
 	// embedding covers all responses without generated tokens, such as embeddings and rerank scores.
 	embedding
 )
@@ -58,7 +58,7 @@ func waitKindOf(call *responsewatch.Call, r *http.Request, ofPrefill bool) waitK
 	case call.Work == inference.Reads:
 		kind.awaits = embedding
 	default:
-		kind.awaits, kind.length = wholeAnswer, classOf(call.MaxTokens)
+		kind.awaits, kind.length = wholeResponse, classOf(call.MaxTokens)
 	}
 	return kind
 }
@@ -90,7 +90,7 @@ func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 		return 0, 0
 	}
 	prompt := assumedPromptTime(kind.size)
-	if kind.awaits == wholeAnswer {
+	if kind.awaits == wholeResponse {
 		return prompt + assumedMean, prompt + assumedLongest
 	}
 	// This kind has not been measured, so use the other kinds to tell whether the model is slow.

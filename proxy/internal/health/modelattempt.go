@@ -7,7 +7,7 @@ import (
 
 // minSilentAttempt is how long a ModelAttempt without a response must last to count as a sign of frozen engines. A full
 // queue rejects requests immediately, and so short a wait says nothing about the engines.
-const minSilentVisit = 5 * time.Second
+const minSilentAttempt = 5 * time.Second
 
 // ModelAttempt tracks the whole time that a request spends at one model, if another model could also serve the request.
 // That includes the time in the model's queue and at its prefill servers. Clients can time out there, so that no
@@ -25,12 +25,12 @@ type ModelAttempt struct {
 func (g *Group) Admit(client string) (v ModelAttempt, isAdmitted bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.hasVisits = true
+	g.hasFallbackRequests = true
 	failsClient := func(s *Server) bool {
 		degree := s.outage()
 		return degree >= ForAllClients || degree == ForSomeClients && slices.Contains(s.failedClients, client)
 	}
-	v = ModelAttempt{group: g, IsProbe: g.holdsForAll(failsClient)}
+	v = ModelAttempt{group: g, IsProbe: g.allServersMatch(failsClient)}
 	if len(g.config.Servers) > 0 {
 		v.began = time.Now()
 	}
@@ -47,16 +47,16 @@ func (g *Group) Admit(client string) (v ModelAttempt, isAdmitted bool) {
 func (g *Group) HasRequestsWithFallback() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.hasVisits
+	return g.hasFallbackRequests
 }
 
 // EndProbe records that this attempt's probe of the model has ended, so that another request can become the probe when
 // one is due.
-func (v ModelAttempt) EndProbe() {
-	g := v.group
+func (a ModelAttempt) EndProbe() {
+	g := a.group
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.probeBegan.Equal(v.began) {
+	if g.probeBegan.Equal(a.began) {
 		g.probeBegan = time.Time{}
 	}
 }
@@ -64,27 +64,27 @@ func (v ModelAttempt) EndProbe() {
 // NoteNoResponse records that a request has left the model without a response. The model is considered frozen if
 // several requests have left while all its servers had work but sent no output to any client. That silence must outlast
 // the slowest kind of request, because non-streaming requests can occupy all slots.
-func (v ModelAttempt) NoteNoResponse() {
-	g, now := v.group, time.Now()
+func (a ModelAttempt) NoteNoResponse() {
+	g, now := a.group, time.Now()
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	standsStill := func(s *Server) bool {
-		return s.hasFault() || s.port.Log.owesOutput() && !checkedServer{s}.HeardSince(v.began)
+		return s.isUnhealthy() || s.port.Log.awaitsOutput() && !checkedServer{s}.HeardSince(a.began)
 	}
-	if v.began.IsZero() || now.Sub(v.began) < minSilentVisit || !g.holdsForAll(standsStill) {
+	if a.began.IsZero() || now.Sub(a.began) < minSilentAttempt || !g.allServersMatch(standsStill) {
 		return
 	}
-	if g.unanswered == 0 {
-		g.silentSince = v.began
+	if g.abandoned == 0 {
+		g.silentSince = a.began
 	}
-	g.unanswered++
-	seemsFrozen := g.unanswered >= maxUnanswered && now.Sub(g.silentSince) > g.latencies.longestOfAll()
-	if !seemsFrozen && !v.IsProbe {
+	g.abandoned++
+	seemsFrozen := g.abandoned >= maxAbandoned && now.Sub(g.silentSince) > g.latencies.longestOfAll()
+	if !seemsFrozen && !a.IsProbe {
 		return
 	}
 	for _, m := range g.config.Servers {
 		if m.ejectedFor == Healthy {
-			g.keep(m.Server, Silent, now)
+			g.keepDespiteFailure(m.Server, Silent, now)
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 // keepDespiteFailure handles a server that should be ejected, but must stay in use because too few other servers are
 // left. It remembers the failure mode, so that requests with a fallback can treat the model as down. The caller holds
 // the mutex.
-func (g *Group) keep(s *Server, f FailureMode, now time.Time) {
+func (g *Group) keepDespiteFailure(s *Server, f FailureMode, now time.Time) {
 	s.endEjection("too few other servers are left")
 	if ejectsNothing := g.config.Outliers.MaxPercent == 0; ejectsNothing {
 		return
@@ -30,7 +30,7 @@ func (g *Group) keep(s *Server, f FailureMode, now time.Time) {
 	// many clients give up at once.
 	first, longest := g.ejectionTimes(s.keptWith)
 	g.nextProbe = now.Add(min(max(first, now.Sub(s.keptSince)), longest))
-	if f == Silent && g.hasVisits && !g.config.NeedsPrefill && !s.isExamined {
+	if f == Silent && g.hasFallbackRequests && !g.config.NeedsPrefill && !s.isExamined {
 		s.isExamined = true
 		go s.examine(g.config.Watch)
 	}
@@ -52,7 +52,7 @@ func (s *Server) examine(settings WatchSettings) {
 
 // isUnhealthy reports whether the server is ejected, fails a health check, or is kept in use only because too few other
 // servers are left. The caller holds the mutex.
-func (s *Server) hasFault() bool {
+func (s *Server) isUnhealthy() bool {
 	return s.ejectedFor != Healthy || s.keptWith != Healthy || s.failsCheck()
 }
 
@@ -90,15 +90,15 @@ const (
 func (s *Server) outage() Outage {
 	config := &s.group.config
 	switch {
-	case !s.hasFault() && s.streak+s.doubts.count < config.Outliers.Failures:
+	case !s.isUnhealthy() && s.streak+s.unattributed.count < config.Outliers.Failures:
 		return noOutage
-	case !s.hasFault():
+	case !s.isUnhealthy():
 		return Suspected
 	case s.failsCheck():
 		return Confirmed
 	case s.keptWith == Failing && len(s.failedClients) < maxFailedClients:
 		return ForSomeClients
-	case s.isExamined && time.Since(s.keptSince) <= config.Watch.Period+lifeCheckTimeout:
+	case s.isExamined && time.Since(s.keptSince) <= config.Watch.Period+livenessTimeout:
 		return ForAllClients
 	}
 	return Confirmed
@@ -107,7 +107,7 @@ func (s *Server) outage() Outage {
 // allServersMatch reports whether condition is true for every server that is not draining. It returns false if there
 // are no such servers, because the endpoints then determine whether the model is scaled to zero or gone. The caller
 // holds the mutex.
-func (g *Group) holdsForAll(condition func(*Server) bool) bool {
+func (g *Group) allServersMatch(condition func(*Server) bool) bool {
 	hasServers := false
 	for _, m := range g.config.Servers {
 		if m.Draining {
@@ -128,7 +128,7 @@ func (g *Group) isProbeDue(now time.Time) bool {
 	// A client without a timeout can wait at a frozen engine forever, so an open probe blocks the next probe only for a
 	// limited time.
 	hasOpenProbe := now.Sub(g.probeBegan) < g.config.Outliers.MaxEjection()
-	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.holdsForAll(isAvoided)
+	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.allServersMatch(isAvoided)
 }
 
 // HasOutage reports whether the Group has servers that are not draining, and all of them have at least the given degree
@@ -140,7 +140,7 @@ func (g *Group) HasOutage(degree Outage) bool {
 }
 
 func (g *Group) hasOutage(degree Outage) bool {
-	return g.holdsForAll(func(s *Server) bool { return s.outage() >= degree })
+	return g.allServersMatch(func(s *Server) bool { return s.outage() >= degree })
 }
 
 // IsDown reports whether Admit would reject every client now.

@@ -33,9 +33,9 @@ func TestAFrozenModelGetsOneProbeAtATime(t *testing.T) {
 			}
 			leave(probe, 10*time.Second)
 		}
-		refused := ask(m, "0")
-		refused.Responded(&http.Response{StatusCode: http.StatusBadRequest})
-		refused.Succeeded()
+		rejected := ask(m, "0")
+		rejected.Responded(&http.Response{StatusCode: http.StatusBadRequest})
+		rejected.Succeeded()
 		if !m.IsDown() {
 			t.Error("an answer of the API server has ended the outage")
 		}
@@ -62,7 +62,7 @@ func TestClientsThatGiveUpInAQueueShowAFrozenModel(t *testing.T) {
 	} {
 		withModel(t, 2, func(m *model) {
 			defer time.Sleep(time.Minute) // The examinations end before the clock stops.
-			m.latencies.add(waitKind{awaits: wholeAnswer}, tc.answerTime)
+			m.latencies.add(waitKind{awaits: wholeResponse}, tc.answerTime)
 			for _, address := range tc.busy {
 				ask(m, address)
 			}

@@ -35,13 +35,13 @@ type Group struct {
 	// latencies holds the usual wait times, which distinguish an impatient client from a frozen server.
 	latencies latencies
 	// hasFallbackRequests is true once the model has had a request that another model could serve.
-	hasVisits bool
+	hasFallbackRequests bool
 	// nextProbe is when a model that is down gets its next request as a probe. probeBegan is when the open probe began,
 	// or zero if no probe is open.
 	nextProbe, probeBegan time.Time
 	// abandoned counts the ModelAttempts that have ended without a response since the model's last output. The first of
 	// them began at silentSince.
-	unanswered  int
+	abandoned   int
 	silentSince time.Time
 }
 
@@ -137,24 +137,24 @@ type Server struct {
 	created time.Time
 	// lastOutput is when the engine last produced output, as a time.Duration since created. It can be accessed without
 	// the mutex.
-	heard atomic.Int64
+	lastOutput atomic.Int64
 
 	// retired is true if the server is draining or missing in the latest configuration.
 	retired    bool
 	readySince time.Time
 
 	// streak is the number of consecutive failures.
-	streak      int
-	doubts      serverUnattributedFailures
-	lastFailure time.Time
+	streak       int
+	unattributed serverUnattributedFailures
+	lastFailure  time.Time
 	// stalledResponses counts the responses that timed out after their first token, since the last complete response.
-	stalledAnswers int
+	stalledResponses int
 	// lastSuccess is when the engine last completed a response, and lastClient is the client that got that response.
 	lastSuccess time.Time
 	lastClient  string
 	// abandoned counts the requests whose clients have given up since the engine's last output, each after waiting
 	// longer than the mean.
-	unanswered int
+	abandoned int
 
 	// ejectedFor is the reason for the server's ejection, or Healthy if it is not ejected. An ejected server gets one
 	// request as a probe at nextProbe.
@@ -171,7 +171,7 @@ type Server struct {
 	isExamined bool
 	// failedInEngine is true if requests that run the model have failed. Only a request that runs the model can then
 	// prove that the server has recovered.
-	inEngine bool
+	failedInEngine bool
 	// ejections counts the ejections since the last complete response.
 	ejections int
 
@@ -181,7 +181,7 @@ type Server struct {
 	tokenCheck     inferenceprobe.ResultWithStatus
 	// awaitingOutput holds the start time of each open call that has had no output. It is nil unless the token check is
 	// enabled.
-	owed map[*Call]time.Time
+	awaitingOutput map[*Call]time.Time
 	// watch detects a frozen engine on behalf of clients that get keep-alives. It is nil unless such a client has an
 	// open call.
 	watch *watch
@@ -219,7 +219,7 @@ func (s *Server) IsAvailable() bool {
 
 // IsUnresponsive reports whether the server is not available, or appears frozen. That includes a frozen server that is
 // not ejected because too many other servers are. The caller holds the mutex.
-func (s *Server) IsUnresponsive() bool { return s.unanswered >= maxUnanswered || !s.IsAvailable() }
+func (s *Server) IsUnresponsive() bool { return s.abandoned >= maxAbandoned || !s.IsAvailable() }
 
 // IsRetired reports whether the server is draining or missing in the latest configuration. The caller holds the mutex.
 func (s *Server) IsRetired() bool { return s.retired }
@@ -227,7 +227,7 @@ func (s *Server) IsRetired() bool { return s.retired }
 // RecentFailures returns the number of recent failures that the load balancer counts as open requests, so that a
 // failing server does not look idle. The caller holds the mutex.
 func (s *Server) RecentFailures(now time.Time) int {
-	if failures := s.streak + s.doubts.count; failures > 0 && now.Sub(s.lastFailure) < penaltyTime {
+	if failures := s.streak + s.unattributed.count; failures > 0 && now.Sub(s.lastFailure) < penaltyTime {
 		return failures
 	}
 	return 0

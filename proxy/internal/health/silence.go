@@ -16,11 +16,11 @@ import (
 const (
 	// minSilentWait is the shortest wait that can count against a server, however fast the model is. A client that
 	// disconnects sooner has simply changed its mind.
-	minPatience = 400 * time.Millisecond
+	minSilentWait = 400 * time.Millisecond
 	// maxAbandoned is how many consecutive clients must give up, each after more than the mean wait, before a server is
 	// considered frozen. If waits vary widely, the clients' timeout can be within the usual range, and no single client
 	// would ever reveal a frozen server.
-	maxUnanswered = 3
+	maxAbandoned = 3
 )
 
 // waits records how a request has waited for its engine's output.
@@ -42,7 +42,7 @@ func (c *Call) waitKind() waitKind {
 	switch {
 	case c.waits.outputs > 0:
 		return waitKind{awaits: nextToken}
-	case c.answer.IsStream(): // The response can be a stream even if that was not expected, because the proxy does not always read the request body.
+	case c.response.IsStream(): // The response can be a stream even if that was not expected, because the proxy does not always read the request body.
 		return waitKind{awaits: firstToken, size: c.waits.first.size}
 	}
 	kind := c.waits.first
@@ -52,14 +52,14 @@ func (c *Call) waitKind() waitKind {
 
 // RestartWait restarts the call's wait time. It is used for a decode call, whose server is not to blame for the time
 // that prefill took.
-func (c *Call) RestartWait() { c.heard = time.Since(c.server.created) }
+func (c *Call) RestartWait() { c.waitingSince = time.Since(c.server.created) }
 
 // SilenceObserver returns a separate Call with which another goroutine can report that the server has been silent from
 // now on. The returned Call counts as ended.
 func (c *Call) SilenceObserver(asked *responsewatch.Call, r *http.Request, ofPrefill bool) Call {
 	return Call{
 		server: c.server, draining: c.draining, number: c.number, ended: true,
-		awaitsEngine: true, heard: time.Since(c.server.created), waits: waits{first: waitKindOf(asked, r, ofPrefill)},
+		awaitsEngine: true, waitingSince: time.Since(c.server.created), waits: waits{first: waitKindOf(asked, r, ofPrefill)},
 	}
 }
 
@@ -70,16 +70,16 @@ func (c *Call) Worked() (isFirst bool) {
 		return false
 	}
 	now := time.Since(c.server.created)
-	waited, quiet := now-c.heard, now-time.Duration(c.server.heard.Swap(int64(now)))
+	waited, quiet := now-c.waitingSince, now-time.Duration(c.server.lastOutput.Swap(int64(now)))
 	isFirst = c.waits.outputs == 0
 	if isFirst {
 		c.noteFirstOutput(waited)
 	} else {
 		c.waits.between += waited
 	}
-	c.heard = now
+	c.waitingSince = now
 	c.waits.outputs++
-	if mayBeSilent := quiet >= minPatience/2; mayBeSilent {
+	if mayBeSilent := quiet >= minSilentWait/2; mayBeSilent {
 		c.server.endSilence()
 	}
 	return isFirst
@@ -90,7 +90,7 @@ func (c *Call) noteFirstOutput(waited time.Duration) {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
 	s.group.latencies.add(c.waitKind(), waited)
-	delete(s.owed, c)
+	delete(s.awaitingOutput, c)
 	s.port.Log.noteFirstOutput(c)
 	for _, rank := range c.ranks() {
 		rank.watch.noteOutput(c)
@@ -100,7 +100,7 @@ func (c *Call) noteFirstOutput(waited time.Duration) {
 // measureGaps adds the mean time between a completed stream's outputs to the Group's usual latencies. The caller holds
 // the mutex.
 func (c *Call) measureGaps() {
-	if c.waits.outputs > 1 && c.answer.IsStream() {
+	if c.waits.outputs > 1 && c.response.IsStream() {
 		c.server.group.latencies.add(waitKind{awaits: nextToken}, c.waits.meanGap())
 	}
 }
@@ -115,11 +115,11 @@ func (s *Server) endSilence() {
 // noteSignOfWork records that the engine works: it resets the signs of a freeze, resumes keep-alives, and readmits a
 // Silent server. The caller holds the mutex.
 func (s *Server) noteSignOfWork() {
-	s.unanswered, s.group.unanswered = 0, 0
+	s.abandoned, s.group.abandoned = 0, 0
 	s.watch.resume()
 	if s.ejectedFor == Silent || s.keptWith == Silent {
 		s.endEjection("its engine works")
-		s.streak, s.keptWith = s.stalledAnswers, Healthy
+		s.streak, s.keptWith = s.stalledResponses, Healthy
 	}
 }
 
@@ -127,29 +127,29 @@ func (s *Server) noteSignOfWork() {
 // client in that time. A wait below minSilentWait never counts as silent.
 func (c *Call) silence() (waited time.Duration, isSilent bool) {
 	now := time.Since(c.server.created)
-	waited, quiet := now-c.heard, now-time.Duration(c.server.heard.Load())
+	waited, quiet := now-c.waitingSince, now-time.Duration(c.server.lastOutput.Load())
 	// Allow a 10% margin, because the tokens of the engine's last step do not reach all streams at the same moment.
 	quietThroughout := quiet >= waited/10*9
-	return waited, c.awaitsEngine && waited >= minPatience && quietThroughout
+	return waited, c.awaitsEngine && waited >= minSilentWait && quietThroughout
 }
 
 // GivenUp handles a request whose client has disconnected. It marks the server as Silent if the engine has sent no
 // output for unusually long.
 func (c *Call) GivenUp() {
 	waited, isSilent := c.silence()
-	if !isSilent || c.judged {
+	if !isSilent || c.hasVerdict {
 		return
 	}
-	seemsFrozen := c.noteUnanswered(waited)
+	seemsFrozen := c.noteAbandoned(waited)
 	if seemsFrozen {
 		c.fail(Silent)
 	}
-	c.judged = true
+	c.hasVerdict = true
 }
 
 // noteAbandoned records that a client gave up after waiting without output, and reports whether the server appears to
 // be frozen. Waits that are no longer than usual are ignored.
-func (c *Call) noteUnanswered(waited time.Duration) bool {
+func (c *Call) noteAbandoned(waited time.Duration) bool {
 	s := c.server
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
@@ -158,6 +158,6 @@ func (c *Call) noteUnanswered(waited time.Duration) bool {
 	if waited <= mean || withinOwnPace {
 		return false
 	}
-	s.unanswered++
-	return waited > longest || s.unanswered >= maxUnanswered || c.isProbe
+	s.abandoned++
+	return waited > longest || s.abandoned >= maxAbandoned || c.isProbe
 }

@@ -18,7 +18,7 @@ func TestWhenAServerIsSilent(t *testing.T) {
 		ejected int
 	}{
 		"it sends nothing":            {func(*model, *Call) {}, time.Second, 1},
-		"the client changes its mind": {func(*model, *Call) {}, minPatience - 1, 0},
+		"the client changes its mind": {func(*model, *Call) {}, minSilentWait - 1, 0},
 		"the request runs no model":   {func(_ *model, c *Call) { c.awaitsEngine = false }, time.Minute, 0},
 		"it answers others":           {func(m *model, _ *Call) { time.Sleep(10 * time.Second); ask(m, "0").Worked() }, 20 * time.Second, 0},
 		"it stops amid its streams": {func(m *model, c *Call) {
@@ -131,7 +131,7 @@ func TestOnlyAnUnusualWaitCountsAgainstAServer(t *testing.T) {
 		return waitKindOf(&call, &http.Request{ContentLength: size}, false)
 	}
 	var (
-		answer     = kindOf("/v1/completions", responsewatch.Call{}, 100)
+		response   = kindOf("/v1/completions", responsewatch.Call{}, 100)
 		fewTokens  = kindOf("/v1/completions", responsewatch.Call{MaxTokens: 8}, 100)
 		stream     = kindOf("/v1/completions", responsewatch.Call{Streams: true}, 100)
 		longPrompt = kindOf("/v1/completions", responsewatch.Call{Streams: true}, 200_000)
@@ -145,21 +145,21 @@ func TestOnlyAnUnusualWaitCountsAgainstAServer(t *testing.T) {
 		// Any number of clients may leave after the harmless time. One that waits for the telling time ejects the server.
 		harmless, telling time.Duration
 	}{
-		"a slow answer":               {measured{answer: slow}, answer, slow, 2 * slow},
-		"a fast answer":               {measured{answer: fast}, answer, minPatience - 1, time.Second},
-		"the first answer":            {nil, answer, slow, time.Minute},
-		"an answer among quick kinds": {measured{fewTokens: fast, stream: fast, vectors: fast, answer: slow}, answer, slow, 2 * slow},
+		"a slow answer":               {measured{response: slow}, response, slow, 2 * slow},
+		"a fast answer":               {measured{response: fast}, response, minSilentWait - 1, time.Second},
+		"the first answer":            {nil, response, slow, time.Minute},
+		"an answer among quick kinds": {measured{fewTokens: fast, stream: fast, vectors: fast, response: slow}, response, slow, 2 * slow},
 		"a slow first token":          {measured{stream: slow}, stream, slow, 2 * slow},
-		"a stream among slow answers": {measured{stream: fast, answer: time.Minute}, stream, minPatience - 1, time.Second},
-		"a slow model's first stream": {measured{answer: time.Minute}, stream, slow, 2 * slow},
+		"a stream among slow answers": {measured{stream: fast, response: time.Minute}, stream, minSilentWait - 1, time.Second},
+		"a slow model's first stream": {measured{response: time.Minute}, stream, slow, 2 * slow},
 		"the first long prompt":       {measured{stream: fast}, longPrompt, 20 * time.Second, time.Minute},
-		"slow embeddings":             {measured{vectors: slow, answer: fast}, vectors, slow, 2 * slow},
+		"slow embeddings":             {measured{vectors: slow, response: fast}, vectors, slow, 2 * slow},
 	} {
 		withModel(t, 2, func(m *model) {
 			for kind, wait := range tc.measured {
 				answerAfter(m, kind, wait, wait, wait)
 			}
-			for range 2 * maxUnanswered {
+			for range 2 * maxAbandoned {
 				giveUp(askFor(m, "0", tc.kind), tc.harmless)
 			}
 			if m.Ejected() != 0 {
@@ -175,7 +175,7 @@ func TestOnlyAnUnusualWaitCountsAgainstAServer(t *testing.T) {
 
 func TestAFrozenServerIsFoundWhereWaitsVaryUpToTheClientsTimeout(t *testing.T) {
 	withModel(t, 2, func(m *model) {
-		kind := waitKind{awaits: wholeAnswer}
+		kind := waitKind{awaits: wholeResponse}
 		answerAfter(m, kind, slices.Repeat([]time.Duration{time.Second, 55 * time.Second}, 10)...)
 		timeOut := func(clients, ejected int) {
 			t.Helper()
@@ -186,9 +186,9 @@ func TestAFrozenServerIsFoundWhereWaitsVaryUpToTheClientsTimeout(t *testing.T) {
 				t.Errorf("%d servers are ejected, want %d", m.Ejected(), ejected)
 			}
 		}
-		timeOut(maxUnanswered-1, 0)
+		timeOut(maxAbandoned-1, 0)
 		ask(m, "0").Worked()
-		timeOut(maxUnanswered-1, 0)
+		timeOut(maxAbandoned-1, 0)
 		timeOut(1, 1)
 	})
 }

@@ -23,8 +23,8 @@ type serverUnattributedFailures struct {
 
 // failUnattributed records a failure that the request itself may have caused. For a backend that is not a model, the
 // failure counts against the server immediately.
-func (c *Call) doubt() {
-	if c.judged {
+func (c *Call) failUnattributed() {
+	if c.hasVerdict {
 		return
 	}
 	s := c.server
@@ -34,16 +34,16 @@ func (c *Call) doubt() {
 	}
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
-	s.doubts.count++
-	s.lastFailure, s.inEngine = time.Now(), s.inEngine || c.awaitsEngine
-	c.judged, c.doubted = true, true
+	s.unattributed.count++
+	s.lastFailure, s.failedInEngine = time.Now(), s.failedInEngine || c.awaitsEngine
+	c.hasVerdict, c.isUnattributed = true, true
 }
 
 // blame turns n unattributed failures into failures that count toward the server's ejection.
 func (c *Call) blame(n int) {
 	s := c.server
 	s.group.mu.Lock()
-	s.doubts.count = max(0, s.doubts.count-n)
+	s.unattributed.count = max(0, s.unattributed.count-n)
 	s.streak += n - 1
 	s.group.mu.Unlock()
 	c.fail(Failing)
@@ -59,9 +59,9 @@ func (all *UnattributedFailures) Add(c *Call) {
 
 // BlameExcept is called when a server has served the request, which shows that the request is valid. It counts the
 // request's earlier failures against all other servers.
-func (all *UnattributedFailures) BlameExcept(answering *Server) {
+func (all *UnattributedFailures) BlameExcept(responding *Server) {
 	for _, c := range *all {
-		if c.server != answering {
+		if c.server != responding {
 			c.blame(1)
 		}
 	}
@@ -88,7 +88,7 @@ func (all *UnattributedFailures) AttributeWithoutResponse(client string) {
 func (s *Server) addUntested(client string) int {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
-	d := &s.doubts
+	d := &s.unattributed
 	failsSeveralClients := d.client != "" && d.client != client
 	if d.since.IsZero() {
 		d.since = time.Now()

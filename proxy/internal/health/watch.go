@@ -81,7 +81,7 @@ func (s *Server) newWatch() *watch {
 	settings := s.group.config.Watch
 	w := &watch{server: s, period: settings.Period, calls: map[*Call]*watchedCall{}, quietSince: time.Now()}
 	w.check = s.newTokenCheck(balancing.HealthCheck{Timeout: w.period, Model: settings.Model})
-	w.timer = time.AfterFunc(w.period, w.look)
+	w.timer = time.AfterFunc(w.period, w.onTimer)
 	return w
 }
 
@@ -124,13 +124,13 @@ func (w *watch) resume() {
 // untilExamination returns how much longer the engine may stay silent before it is examined.
 func (w *watch) untilExamination() time.Duration {
 	s := w.server
-	lastOutput := s.created.Add(time.Duration(s.heard.Load()))
+	lastOutput := s.created.Add(time.Duration(s.lastOutput.Load()))
 	return w.period - min(time.Since(lastOutput), time.Since(w.quietSince))
 }
 
 // onTimer runs when the watch's timer expires, and examines the engine if it has been silent for a whole period. It is
 // the only method of watch that locks the mutex itself.
-func (w *watch) look() {
+func (w *watch) onTimer() {
 	s, mu := w.server, w.server.group.mu
 	mu.Lock()
 	defer mu.Unlock()
@@ -143,7 +143,7 @@ func (w *watch) look() {
 		found := w.check.Examine(ctx)
 		mu.Lock()
 		if s.watch == w && !(checkedServer{s}).HeardSince(began) {
-			w.judge(found)
+			w.applyExamination(found)
 		}
 	}
 	if s.watch == w {
@@ -151,7 +151,7 @@ func (w *watch) look() {
 	}
 }
 
-func (w *watch) judge(found inferenceprobe.Activity) {
+func (w *watch) applyExamination(found inferenceprobe.Activity) {
 	if found == inferenceprobe.Frozen || found == inferenceprobe.Unknown {
 		w.stall(found == inferenceprobe.Frozen)
 		return
@@ -184,7 +184,7 @@ func (w *watch) stall(isFrozen bool) {
 	byAge := func(a, b *Call) int { return cmp.Compare(a.number, b.number) }
 	for _, c := range slices.SortedFunc(maps.Keys(w.calls), byAge) {
 		call := w.calls[c]
-		canMove := hasSubstitute || c.hasStandIn
+		canMove := hasSubstitute || c.hasFallback
 		if call.end != nil && (canMove && !call.hasOutput || w.stalls >= lastExamination) {
 			call.end(responsewatch.ErrFrozen)
 		}

@@ -19,8 +19,8 @@ type Backend struct {
 	advice atomic.Pointer[advice]
 	// loadQuery is the result that loadQueryHandler produced for the control plane's current per-server load query, or
 	// nil.
-	survey   atomic.Pointer[demand.Survey]
-	surveyor atomic.Pointer[func(*demand.Survey)]
+	loadQuery        atomic.Pointer[demand.Survey]
+	loadQueryHandler atomic.Pointer[func(*demand.Survey)]
 
 	mu    sync.Mutex
 	roles [demand.Roles]role
@@ -29,17 +29,17 @@ type Backend struct {
 	busy    map[*Server]struct{}
 	sampled time.Time
 
-	answerTime responseTime
-	turnedAway unserved
-	names      names
+	responseTime responseTime
+	unserved     unserved
+	names        names
 
 	// capacity describes the slots of the backend's request queue. It is nil if the backend has no queue.
 	capacity *demand.Capacity
 	sizes    sizes
 	// slotTime is a moving average of how long a request occupies its slots.
-	slotTime time.Duration
-	claims   []*slotDemand
-	backlog  backlog
+	slotTime    time.Duration
+	slotDemands []*slotDemand
+	backlog     backlog
 	// onPromptChange is the callback that OnNextPromptChange has registered, or nil if none is pending.
 	onPromptChange func()
 	// reported holds the slot claims of the last three load reports, the latest first.
@@ -118,21 +118,21 @@ func (b *Backend) sample(inherited occupancy) demand.Load {
 	now := time.Now()
 	p := period{end: now, seconds: max(now.Sub(b.sampled), time.Nanosecond).Seconds()}
 	b.sampled = now
-	b.expireTurnedAway(now)
+	b.expireUnserved(now)
 	prefill := &b.roles[demand.Prefill]
-	requests, _ := b.sampleRoles(&b.main().requests, &prefill.requests, b.turnedAway.requests, p)
-	sequences, whole := b.sampleRoles(&b.main().sequences, &prefill.sequences, b.turnedAway.sequences, p)
+	requests, _ := b.sampleRoles(&b.main().requests, &prefill.requests, b.unserved.requests, p)
+	sequences, whole := b.sampleRoles(&b.main().sequences, &prefill.sequences, b.unserved.sequences, p)
 	l := demand.Load{
 		Requests: requests,
 		Claims:   b.sampleClaims(p),
 		Draining: b.sampleDrains(inherited),
-		Survey:   b.survey.Load(),
+		Survey:   b.loadQuery.Load(),
 		Evidence: b.Tally.Report(now),
 		Hung:     b.hungAddresses(),
 	}
 	l.Sizes, l.SizesAreCurrent = b.sizes.sample(b.advice.Load().BackendAdvice)
 	l.SetSequences(sequences)
-	l.ByName = b.names.sample(whole, l.Demand(), b.turnedAway.sequences, p)
+	l.ByName = b.names.sample(whole, l.Demand(), b.unserved.sequences, p)
 	return l
 }
 

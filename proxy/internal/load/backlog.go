@@ -54,17 +54,17 @@ func (b *Backend) sampleFillable(c *slotDemand, claimed int) int {
 // Proxy Pods with requests get equal fractions. If they have backlogs, the fractions are proportional to the backlogs,
 // within maxBacklogRatio. Otherwise a job's backlog could pile up in one proxy Pod by chance, and its requests would
 // wait far longer there.
-func (b *Backend) partOfWindows() float64 {
+func (b *Backend) windowFraction() float64 {
 	a, isFresh := b.Advice(time.Now())
 	// Use equal fractions until the advice shows this Pod's own backlog, because it does not show the other Pods'
 	// backlogs any sooner.
 	if !isFresh || !a.HasPeers() || !slices.ContainsFunc(a.SlotClaims[a.Own], demand.Claim.WaitsForPrompts) {
-		return 1 / float64(b.activePlanes())
+		return 1 / float64(b.activeProxies())
 	}
 	own := 1 + b.limitClaim(float64(b.main().sequences.waiting.value), 0)
 	all := own
-	for plane, claims := range a.SlotClaims {
-		if plane != a.Own && len(claims) > 0 {
+	for proxy, claims := range a.SlotClaims {
+		if proxy != a.Own && len(claims) > 0 {
 			all += min(max(own/maxBacklogRatio, 1+float64(backlogOf(claims))), own*maxBacklogRatio)
 		}
 	}
@@ -72,10 +72,10 @@ func (b *Backend) partOfWindows() float64 {
 }
 
 // activeProxies returns the number of proxy Pods that have requests for the backend, always including this Pod.
-func (b *Backend) activePlanes() int {
+func (b *Backend) activeProxies() int {
 	a, others := b.advice.Load(), 0
-	for plane, claims := range a.SlotClaims {
-		if plane != a.Own && len(claims) > 0 {
+	for proxy, claims := range a.SlotClaims {
+		if proxy != a.Own && len(claims) > 0 {
 			others++
 		}
 	}

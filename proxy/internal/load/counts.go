@@ -61,7 +61,7 @@ func (c *Counts) Sample() demand.Report {
 func (c *Counts) Advise(advice demand.Advice) {
 	for name, b := range c.all() {
 		b.advise(advice[name])
-		b.takeSurvey(advice[name].LoadQueryTime)
+		b.runLoadQuery(advice[name].LoadQueryTime)
 	}
 }
 

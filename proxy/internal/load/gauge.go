@@ -45,9 +45,9 @@ func (t *traffic) sample(p period) demand.Sample {
 
 // sampleRoles returns each role's smoothed load for a period, for the load report. It also returns the main role's raw
 // sample, from before the load was divided between the roles and smoothed.
-func (b *Backend) sampleRoles(main, prefill *traffic, away unservedSum, p period) ([demand.Roles]demand.Requests, demand.Sample) {
+func (b *Backend) sampleRoles(main, prefill *traffic, counts unservedSum, p period) ([demand.Roles]demand.Requests, demand.Sample) {
 	whole := main.sample(p)
-	whole.TurnedAway, whole.Seconds = away.beside(whole), b.answerTime.mean.Seconds()
+	whole.TurnedAway, whole.Seconds = counts.extraDemand(whole), b.responseTime.mean.Seconds()
 	samples := divide(whole, prefill.sample(p))
 	return [...]demand.Requests{
 		demand.Main:    main.smoother.Add(samples[demand.Main]),

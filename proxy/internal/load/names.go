@@ -17,9 +17,9 @@ type names struct {
 
 type nameLoad struct {
 	// present counts the sequences for this name that are open or waiting.
-	present    gauge
-	turnedAway int
-	smoother   demand.Smoother
+	present  gauge
+	unserved int
+	smoother demand.Smoother
 }
 
 func (n *names) of(name string) *nameLoad {
@@ -43,9 +43,9 @@ func (n *names) count(w *Work, sign int, now time.Time) {
 	}
 }
 
-func (n *names) countTurnedAway(r unservedRequest, sign int) {
+func (n *names) countUnserved(r unservedRequest, sign int) {
 	if r.restrictedTo != "" {
-		n.of(r.restrictedTo).turnedAway += sign * r.sequences
+		n.of(r.restrictedTo).unserved += sign * r.sequences
 	}
 }
 
@@ -54,20 +54,20 @@ func (n *names) countTurnedAway(r unservedRequest, sign int) {
 //
 // Each name gets a proportional part of reported. Numbers that are smoothed separately would not add up, and the
 // autoscaler would mistake the difference for requests that any replica can serve.
-func (n *names) sample(whole demand.Sample, reported int, away unservedSum, p period) map[string]int {
+func (n *names) sample(whole demand.Sample, reported int, counts unservedSum, p period) map[string]int {
 	if len(n.byName) == 0 {
 		return nil
 	}
-	countedPart := whole.TurnedAway / float64(max(1, away.refused+away.fellBack))
+	countedPart := whole.TurnedAway / float64(max(1, counts.rejected+counts.fellBack))
 	others := whole.Open + whole.Waiting + whole.TurnedAway
 	levels, sum := map[string]int{}, 0
 	for name, l := range n.byName {
-		sequences := l.present.mean(p) + countedPart*float64(l.turnedAway)
+		sequences := l.present.mean(p) + countedPart*float64(l.unserved)
 		others -= sequences
 		level := l.smoother.Add(demand.Sample{Open: sequences}).Open
 		if level > 0 {
 			levels[name], sum = level, sum+level
-		} else if sequences == 0 && l.present.value == 0 && l.turnedAway == 0 {
+		} else if sequences == 0 && l.present.value == 0 && l.unserved == 0 {
 			delete(n.byName, name)
 		}
 	}

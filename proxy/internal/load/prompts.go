@@ -11,7 +11,7 @@ import (
 // Prompt sizes are in bytes, because the proxy has no tokenizer.
 
 // maxPromptQueue is the length at which a server's promptQueue stops accepting prompts from other proxy Pods.
-const maxLine = 1024
+const maxPromptQueue = 1024
 
 // Prompt describes the input that a server has to compute before a call's first token.
 type Prompt struct {
@@ -49,11 +49,11 @@ func (w *Work) EndPrompt(id uint64, computed bool) {
 }
 
 func (w *Work) measureSpeed(now time.Time) {
-	line, speed := &w.server.prompts, w.backend.speedOf(w.server)
+	queue, speed := &w.server.prompts, w.backend.speedOf(w.server)
 	if !w.prompt.Streamed {
-		speed.addWholeAnswer(w.prompt.Uncached, now.Sub(w.promptSent))
-	} else if line.index(w.prompt.ID) == 0 {
-		speed.addFirstToken(w.prompt.Uncached, now.Sub(line.since))
+		speed.addWholeResponse(w.prompt.Uncached, now.Sub(w.promptSent))
+	} else if queue.index(w.prompt.ID) == 0 {
+		speed.addFirstToken(w.prompt.Uncached, now.Sub(queue.since))
 	}
 }
 
@@ -71,7 +71,7 @@ func (w *Work) dropPrompt() {
 func (b *Backend) BeginPromptOfPeer(s *Server, id uint64, uncached int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if speed := b.speedOf(s).bytesPerSecond(); speed > 0 && len(s.prompts.waiting) < maxLine {
+	if speed := b.speedOf(s).bytesPerSecond(); speed > 0 && len(s.prompts.waiting) < maxPromptQueue {
 		s.prompts.add(Prompt{ID: id, Uncached: uncached}, speed, time.Now())
 	}
 }
@@ -86,7 +86,7 @@ func (b *Backend) EndPromptOfPeer(s *Server, id uint64) {
 func (b *Backend) speedOf(s *Server) *promptSpeed { return &b.roles[s.role].speed }
 
 // promptQueue holds the prompts that one server has not finished computing, oldest first.
-type promptLine struct {
+type promptQueue struct {
 	waiting []Prompt
 	// uncached is the total size of the queued prompts, and since is when the first prompt reached the front of the
 	// queue.
@@ -94,57 +94,57 @@ type promptLine struct {
 	since    time.Time
 }
 
-func (l *promptLine) add(p Prompt, bytesPerSecond float64, now time.Time) {
-	l.dropUnstreamed(bytesPerSecond, now)
-	if len(l.waiting) == 0 {
-		l.since = now
+func (q *promptQueue) add(p Prompt, bytesPerSecond float64, now time.Time) {
+	q.dropUnstreamed(bytesPerSecond, now)
+	if len(q.waiting) == 0 {
+		q.since = now
 	}
-	l.waiting = append(l.waiting, p)
-	l.uncached += p.Uncached
+	q.waiting = append(q.waiting, p)
+	q.uncached += p.Uncached
 }
 
-func (l *promptLine) index(id uint64) int {
-	return slices.IndexFunc(l.waiting, func(p Prompt) bool { return p.ID == id })
+func (q *promptQueue) index(id uint64) int {
+	return slices.IndexFunc(q.waiting, func(p Prompt) bool { return p.ID == id })
 }
 
 // remove removes the prompt with the given id, if it is still in the queue.
-func (l *promptLine) remove(id uint64, now time.Time) {
-	i := l.index(id)
+func (q *promptQueue) remove(id uint64, now time.Time) {
+	i := q.index(id)
 	if i < 0 {
 		return
 	}
-	l.uncached -= l.waiting[i].Uncached
-	l.waiting = slices.Delete(l.waiting, i, i+1)
+	q.uncached -= q.waiting[i].Uncached
+	q.waiting = slices.Delete(q.waiting, i, i+1)
 	if i == 0 {
-		l.since = now
+		q.since = now
 	}
 }
 
 // dropUnstreamed removes non-streaming prompts from the front of the queue once they should be done. No first token
 // signals their end.
-func (l *promptLine) dropUnstreamed(bytesPerSecond float64, now time.Time) {
-	for bytesPerSecond > 0 && len(l.waiting) > 0 && !l.waiting[0].Streamed {
-		seconds := float64(l.waiting[0].Uncached) / bytesPerSecond
-		if now.Sub(l.since).Seconds() < seconds {
+func (q *promptQueue) dropUnstreamed(bytesPerSecond float64, now time.Time) {
+	for bytesPerSecond > 0 && len(q.waiting) > 0 && !q.waiting[0].Streamed {
+		seconds := float64(q.waiting[0].Uncached) / bytesPerSecond
+		if now.Sub(q.since).Seconds() < seconds {
 			return
 		}
-		l.remove(l.waiting[0].ID, l.since.Add(time.Duration(seconds*float64(time.Second))))
+		q.remove(q.waiting[0].ID, q.since.Add(time.Duration(seconds*float64(time.Second))))
 	}
 }
 
 // left estimates how many bytes of the queued prompts the server still has to compute.
-func (l *promptLine) left(bytesPerSecond float64, now time.Time) float64 {
-	l.dropUnstreamed(bytesPerSecond, now)
-	if len(l.waiting) == 0 {
+func (q *promptQueue) left(bytesPerSecond float64, now time.Time) float64 {
+	q.dropUnstreamed(bytesPerSecond, now)
+	if len(q.waiting) == 0 {
 		return 0
 	}
-	first, done := float64(l.waiting[0].Uncached), bytesPerSecond*now.Sub(l.since).Seconds()
+	first, done := float64(q.waiting[0].Uncached), bytesPerSecond*now.Sub(q.since).Seconds()
 	if done <= first {
-		return float64(l.uncached) - done
+		return float64(q.uncached) - done
 	}
 	// The first token is overdue. The server has work that this proxy Pod does not see, so the prompt may not even have
 	// started. The longer such a delay has lasted, the longer it tends to continue.
-	return float64(l.uncached) + done - first
+	return float64(q.uncached) + done - first
 }
 
 // PromptsAhead returns how many bytes of prompts a server is expected to compute before it starts a new request's
@@ -164,15 +164,15 @@ func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time)
 func (b *Backend) StreamedBacklog(s *Server, minSize int, now time.Time) (bytes float64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	speed, line := b.speedOf(s).bytesPerSecond(), &s.prompts
-	line.dropUnstreamed(speed, now)
-	for i, p := range line.waiting {
+	speed, queue := b.speedOf(s).bytesPerSecond(), &s.prompts
+	queue.dropUnstreamed(speed, now)
+	for i, p := range queue.waiting {
 		if !p.Streamed || p.Uncached <= minSize {
 			continue
 		}
 		left := float64(p.Uncached)
 		if i == 0 {
-			left = max(0, left-speed*now.Sub(line.since).Seconds())
+			left = max(0, left-speed*now.Sub(queue.since).Seconds())
 		}
 		bytes += left
 	}
@@ -226,7 +226,7 @@ func (b *Backend) UsualResponseTime() (took time.Duration, bytes float64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if speed := &b.main().speed; speed.knowsLongPrompts() {
-		bytes = b.answerTime.mean.Seconds() * speed.bytesPerSecond()
+		bytes = b.responseTime.mean.Seconds() * speed.bytesPerSecond()
 	}
-	return b.answerTime.mean, bytes
+	return b.responseTime.mean, bytes
 }

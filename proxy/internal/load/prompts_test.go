@@ -49,7 +49,7 @@ func TestShortAnswersShowTheSpeedWithoutStreams(t *testing.T) {
 	s.addFirstToken(1, time.Second) // One stream with a cached prompt must not decide for ever.
 	for i := range 500 {
 		generating := time.Duration((i+9)%10) * time.Second
-		s.addWholeAnswer(1000, time.Second+generating)
+		s.addWholeResponse(1000, time.Second+generating)
 	}
 	if got := s.bytesPerSecond(); got < 800 || got > 1000 {
 		t.Errorf("%.0f bytes a second, want nearly 1000", got)
@@ -64,10 +64,10 @@ func TestAnswersFromACacheDoNotDecideTheSpeed(t *testing.T) {
 	} {
 		var s promptSpeed
 		for range tc.cached {
-			s.addWholeAnswer(1000, time.Millisecond)
+			s.addWholeResponse(1000, time.Millisecond)
 		}
 		for range tc.computed {
-			s.addWholeAnswer(1000, time.Second)
+			s.addWholeResponse(1000, time.Second)
 		}
 		for range tc.streams {
 			s.addFirstToken(1000, time.Second)

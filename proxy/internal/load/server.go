@@ -35,7 +35,7 @@ type Server struct {
 	isBusy                                 bool
 	// progress is when the server last freed a slot, or got work after being idle.
 	progress time.Time
-	prompts  promptLine
+	prompts  promptQueue
 	window   window
 
 	// published holds copies of the totals that can be read without the mutex, because every load-balancing decision

@@ -65,14 +65,14 @@ type slotDemand struct {
 	smoother, heldSmoother demand.SlotClaimSmoother
 }
 
-func (b *Backend) claimOf(priority int) *slotDemand {
-	for _, c := range b.claims {
+func (b *Backend) slotDemandOf(priority int) *slotDemand {
+	for _, c := range b.slotDemands {
 		if c.priority == priority {
 			return c
 		}
 	}
 	c := &slotDemand{priority: priority}
-	b.claims = append(b.claims, c)
+	b.slotDemands = append(b.slotDemands, c)
 	return c
 }
 
@@ -89,7 +89,7 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 		stuck[c.Priority] += c.Slots
 	}
 	var inUse []*slotDemand
-	for _, c := range b.claims {
+	for _, c := range b.slotDemands {
 		mean := c.slots.mean(p)
 		slots := c.smoother.Add(b.limitClaim(mean, stuck[c.priority]), scarce)
 		onAnyServer := max(0, slots-stuck[c.priority])
@@ -98,7 +98,7 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 			inUse = append(inUse, c)
 		}
 	}
-	b.claims, b.backlog.latelyUpTo = inUse, b.backlog.upTo
+	b.slotDemands, b.backlog.latelyUpTo = inUse, b.backlog.upTo
 	if b.capacity == nil {
 		return nil
 	}
@@ -130,7 +130,7 @@ func (b *Backend) slotsAreScarce() bool {
 	}
 	// The advice does not include the requests that this proxy Pod has received since its last report.
 	unreported := 0
-	for _, c := range b.claims {
+	for _, c := range b.slotDemands {
 		unreported += c.slots.value
 	}
 	for _, c := range a.SlotClaims[a.Own] {
@@ -161,6 +161,6 @@ func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 // Pod's equal part of a server. Claiming them separately would only shift the slots of all proxy Pods, and move
 // conversations away from their caches.
 func (b *Backend) isGrantedAnyway(held Slots) bool {
-	isFlood := b.claimOf(held.Priority).slots.value >= 2*b.capacity.Slots()
+	isFlood := b.slotDemandOf(held.Priority).slots.value >= 2*b.capacity.Slots()
 	return isFlood && held.Count*len(b.advice.Load().SlotClaims) <= b.capacity.PerServer
 }

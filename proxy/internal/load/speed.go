@@ -24,25 +24,25 @@ type promptSpeed struct {
 	fastest float64
 	// wholeResponses is a decaying count of the non-streaming responses. Streams make it decay too, so that an outdated
 	// value of fastest stops being used.
-	wholeAnswers float64
+	wholeResponses float64
 }
 
 func (s *promptSpeed) addFirstToken(uncached int, took time.Duration) {
 	size := float64(uncached)
 	s.bytes += size*size - s.bytes/speedSamples
 	s.seconds += size*took.Seconds() - s.seconds/speedSamples
-	s.wholeAnswers -= s.wholeAnswers / speedSamples
+	s.wholeResponses -= s.wholeResponses / speedSamples
 }
 
 // addWholeResponse records the duration of a non-streaming response, which includes generating the output. The
 // responses that are fastest for their prompt size have generated the least, and so come closest to the time for the
 // prompt alone.
-func (s *promptSpeed) addWholeAnswer(uncached int, took time.Duration) {
+func (s *promptSpeed) addWholeResponse(uncached int, took time.Duration) {
 	perByte := took.Seconds() / float64(max(1, uncached))
-	s.wholeAnswers += 1 - s.wholeAnswers/speedSamples
+	s.wholeResponses += 1 - s.wholeResponses/speedSamples
 	switch {
-	case s.wholeAnswers < fasterSamples: // Start with the mean of the first few samples.
-		s.fastest += (perByte - s.fastest) / s.wholeAnswers
+	case s.wholeResponses < fasterSamples: // Start with the mean of the first few samples.
+		s.fastest += (perByte - s.fastest) / s.wholeResponses
 	case perByte < s.fastest:
 		s.fastest += (perByte - s.fastest) / fasterSamples
 	default:
@@ -56,7 +56,7 @@ func (s *promptSpeed) bytesPerSecond() (speed float64) {
 	if s.seconds > 0 {
 		speed = s.bytes / s.seconds
 	}
-	trustsFastest := s.wholeAnswers >= fasterSamples || speed == 0
+	trustsFastest := s.wholeResponses >= fasterSamples || speed == 0
 	if trustsFastest && s.fastest > 0 {
 		speed = max(speed, 1/s.fastest)
 	}

@@ -10,16 +10,16 @@ import (
 const (
 	// maxUnserved limits the unserved requests that a backend remembers, to about one megabyte of memory. Further
 	// requests are not counted.
-	maxTurnedAway = 1 << 13
+	maxUnserved = 1 << 13
 	// maxRejectedFactor caps the rejected requests that count as load, as a multiple of the open and waiting requests.
 	// A client that moves on to its next request after each rejection sends far more requests than it would if they
 	// were served.
-	maxRefusedFactor = 4
+	maxRejectedFactor = 4
 
 	// assumedResponseTime is the response time that is assumed until the backend has completed a request.
-	assumedAnswerTime = time.Second
+	assumedResponseTime = time.Second
 	// responseTimeSamples is roughly the number of requests that the moving average of the response time covers.
-	answerTimeSamples = 64
+	responseTimeSamples = 64
 )
 
 // Fingerprint identifies a request's content, and so is the same for a request and its retries. It is 0 if unknown.
@@ -51,21 +51,21 @@ type equalRequests struct {
 }
 
 // unservedSum counts the work that was rejected or went to a fallback, measured either in requests or in sequences.
-type unservedSum struct{ refused, fellBack int }
+type unservedSum struct{ rejected, fellBack int }
 
 // extraDemand returns how much unserved work counts as load, in addition to the open and waiting work in present.
 // Fallbacks count fully, whereas rejections are capped by maxRejectedFactor.
-func (s unservedSum) beside(present demand.Sample) float64 {
-	return float64(s.fellBack) + min(float64(s.refused), maxRefusedFactor*max(1, present.Open+present.Waiting))
+func (s unservedSum) extraDemand(present demand.Sample) float64 {
+	return float64(s.fellBack) + min(float64(s.rejected), maxRejectedFactor*max(1, present.Open+present.Waiting))
 }
 
 // NoteFallback counts a request that a fallback backend serves instead, so that the autoscaler still sees the demand.
-func (b *Backend) NoteFallback(w Weight) { b.turnAway(w, unservedRequest{fellBack: true}) }
+func (b *Backend) NoteFallback(w Weight) { b.addUnserved(w, unservedRequest{fellBack: true}) }
 
 // NoteRefusal counts a request that no backend has served, so that the autoscaler still sees the demand. A retry is not
 // counted while an earlier attempt still counts.
 func (b *Backend) NoteRefusal(w Weight, f Fingerprint) {
-	b.turnAway(w, unservedRequest{fingerprint: f})
+	b.addUnserved(w, unservedRequest{fingerprint: f})
 }
 
 // NoteAdmission records that a request has been given its slots after waiting, so that later requests with the same
@@ -73,59 +73,59 @@ func (b *Backend) NoteRefusal(w Weight, f Fingerprint) {
 func (b *Backend) NoteAdmission(f Fingerprint) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if equal, found := b.turnedAway.byFingerprint[f]; found {
+	if equal, found := b.unserved.byFingerprint[f]; found {
 		equal.admitted = true
-		b.turnedAway.byFingerprint[f] = equal
+		b.unserved.byFingerprint[f] = equal
 	}
 }
 
-func (b *Backend) turnAway(w Weight, r unservedRequest) {
+func (b *Backend) addUnserved(w Weight, r unservedRequest) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	r.at, r.sequences = time.Now(), max(1, w.Sequences)+min(w.LaterSequences, maxLaterSequences)
 	r.restrictedTo = w.RestrictedTo
-	b.expireTurnedAway(r.at)
-	away := &b.turnedAway
-	equal := away.byFingerprint[r.fingerprint]
+	b.expireUnserved(r.at)
+	counts := &b.unserved
+	equal := counts.byFingerprint[r.fingerprint]
 	isRetry := r.fingerprint != 0 && equal.count > 0 && !equal.admitted
-	if isRetry || len(away.list) >= maxTurnedAway {
+	if isRetry || len(counts.list) >= maxUnserved {
 		return
 	}
-	if away.byFingerprint == nil {
-		away.byFingerprint = map[Fingerprint]equalRequests{}
+	if counts.byFingerprint == nil {
+		counts.byFingerprint = map[Fingerprint]equalRequests{}
 	}
-	away.list = append(away.list, r)
-	away.count(r, 1)
-	b.names.countTurnedAway(r, 1)
+	counts.list = append(counts.list, r)
+	counts.count(r, 1)
+	b.names.countUnserved(r, 1)
 }
 
 // expireUnserved forgets the unserved requests that would have completed by now.
-func (b *Backend) expireTurnedAway(now time.Time) {
-	away, lifetime := &b.turnedAway, cmp.Or(b.answerTime.mean, assumedAnswerTime)
-	for len(away.list) > 0 && now.Sub(away.list[0].at) >= lifetime {
-		away.count(away.list[0], -1)
-		b.names.countTurnedAway(away.list[0], -1)
-		away.list = away.list[1:]
+func (b *Backend) expireUnserved(now time.Time) {
+	counts, lifetime := &b.unserved, cmp.Or(b.responseTime.mean, assumedResponseTime)
+	for len(counts.list) > 0 && now.Sub(counts.list[0].at) >= lifetime {
+		counts.count(counts.list[0], -1)
+		b.names.countUnserved(counts.list[0], -1)
+		counts.list = counts.list[1:]
 	}
-	if len(away.list) == 0 {
-		*away = unserved{} // Reset the struct to free the memory that a flood of requests has allocated.
+	if len(counts.list) == 0 {
+		*counts = unserved{} // Reset the struct to free the memory that a flood of requests has allocated.
 	}
 }
 
 // count adds an unserved request to the totals, or subtracts it if sign is -1.
-func (away *unserved) count(r unservedRequest, sign int) {
+func (counts *unserved) count(r unservedRequest, sign int) {
 	if r.fellBack {
-		away.requests.fellBack += sign
-		away.sequences.fellBack += sign * r.sequences
+		counts.requests.fellBack += sign
+		counts.sequences.fellBack += sign * r.sequences
 		return
 	}
-	away.requests.refused += sign
-	away.sequences.refused += sign * r.sequences
-	equal := away.byFingerprint[r.fingerprint]
+	counts.requests.rejected += sign
+	counts.sequences.rejected += sign * r.sequences
+	equal := counts.byFingerprint[r.fingerprint]
 	equal.count += sign
-	away.byFingerprint[r.fingerprint] = equal
+	counts.byFingerprint[r.fingerprint] = equal
 	if equal.count == 0 {
-		delete(away.byFingerprint, r.fingerprint)
+		delete(counts.byFingerprint, r.fingerprint)
 	}
 }
 
@@ -140,8 +140,8 @@ type responseTime struct {
 func (b *Backend) NoteResponseTime(took time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	usual := &b.answerTime
-	usual.samples = min(usual.samples+1, answerTimeSamples)
+	usual := &b.responseTime
+	usual.samples = min(usual.samples+1, responseTimeSamples)
 	usual.mean += (took - usual.mean) / time.Duration(usual.samples)
 }
 

@@ -32,11 +32,11 @@ func TestRequestsThatAreTurnedAwayCountForTheTimeOfAnAnswer(t *testing.T) {
 			for range 10 {
 				call(b, demand.Main, first)
 			}
-			answered := b.NewWork(Weight{})
-			answered.BeginCall(b.Server(demand.Main, first))
+			completed := b.NewWork(Weight{})
+			completed.BeginCall(b.Server(demand.Main, first))
 			time.Sleep(2 * time.Second)
-			answered.MeasureResponseTime()
-			answered.EndCall(true)
+			completed.MeasureResponseTime()
+			completed.EndCall(true)
 
 			run := func(step func(*Backend, Fingerprint)) (requests, sequences int) {
 				var l demand.Load
@@ -53,7 +53,7 @@ func TestRequestsThatAreTurnedAwayCountForTheTimeOfAnAnswer(t *testing.T) {
 			if requests != tc.requests || sequences != tc.sequences {
 				t.Errorf("%s: %d requests with %d sequences, want %d with %d", name, requests, sequences, tc.requests, tc.sequences)
 			}
-			if kept := len(b.turnedAway.byFingerprint); kept > maxTurnedAway {
+			if kept := len(b.unserved.byFingerprint); kept > maxUnserved {
 				t.Errorf("%s: it keeps %d fingerprints", name, kept)
 			}
 			requests, sequences = run(func(*Backend, Fingerprint) {})

@@ -18,7 +18,7 @@ type Work struct {
 
 	// waiting is true while the work waits for slots or for a cold start. completed is true if its last call ended with
 	// a complete response. The backend's mutex guards these fields and the fields below.
-	waiting, answered bool
+	waiting, completed bool
 	// buffered is true if the work counts as open although it has no server yet. bufferedFor is the role that processes
 	// its prompt.
 	buffered    bool
@@ -125,10 +125,10 @@ func (w *Work) BeginCall(s *Server) {
 
 // EndCall records the end of the call that BeginCall started. completed is true if the engine returned a complete
 // response.
-func (w *Work) EndCall(answered bool) {
+func (w *Work) EndCall(completed bool) {
 	w.update(func() {
 		w.calls--
-		w.answered = answered
+		w.completed = completed
 		w.backend.roles[w.server.role].finish(w.weight.Sequences)
 	})
 }
@@ -137,7 +137,7 @@ func (w *Work) EndCall(answered bool) {
 func (w *Work) HasCompleteResponse() bool {
 	w.backend.mu.Lock()
 	defer w.backend.mu.Unlock()
-	return w.answered
+	return w.completed
 }
 
 // SequencesAt returns how many sequences this work contributes to the Sequences of s.
@@ -184,7 +184,7 @@ func (b *Backend) count(w *Work, sign int, now time.Time) {
 	sequences, later := sign*w.weight.Sequences, sign*w.weight.LaterSequences
 	b.names.count(w, sign, now)
 	if w.slots.Count > 0 {
-		b.claimOf(w.slots.Priority).slots.add(sign*w.slots.Count, now)
+		b.slotDemandOf(w.slots.Priority).slots.add(sign*w.slots.Count, now)
 	}
 	if w.waiting {
 		b.main().requests.waiting.add(sign, now)

@@ -54,7 +54,7 @@ type Handlers struct {
 
 // handlerKey identifies a cached Handler by its target and by the index of the first step that its requests pass
 // through.
-type start struct {
+type handlerKey struct {
 	step        int
 	kind        Kind
 	route       *routing.Route
@@ -70,10 +70,10 @@ func (h *Handlers) Handle(req *request.Request, r *http.Request) (*http.Response
 	case attempt.Destination == nil:
 		kind = Local
 	}
-	return h.from(start{kind: kind, route: req.Route, destination: attempt.Destination})(req, attempt, r)
+	return h.from(handlerKey{kind: kind, route: req.Route, destination: attempt.Destination})(req, attempt, r)
 }
 
-func (h *Handlers) from(s start) Handler {
+func (h *Handlers) from(s handlerKey) Handler {
 	handler, ok := h.built.Load(s)
 	if !ok {
 		handler, _ = h.built.LoadOrStore(s, h.build(s))
@@ -81,7 +81,7 @@ func (h *Handlers) from(s start) Handler {
 	return handler.(Handler)
 }
 
-func (h *Handlers) build(s start) Handler {
+func (h *Handlers) build(s handlerKey) Handler {
 	t := Target{Kind: s.kind, Config: h.config, Route: s.route, Destination: s.destination, Cluster: &routing.Cluster{}}
 	t.Restart = func(req *request.Request, _ *request.Attempt, r *http.Request) (*http.Response, error) {
 		return h.Handle(req, r)
@@ -95,7 +95,9 @@ func (h *Handlers) build(s start) Handler {
 			continue
 		}
 		following := i + 1
-		t.Rest = func(kind Kind, to *routing.Destination) Handler { return h.from(start{following, kind, s.route, to}) }
+		t.Rest = func(kind Kind, to *routing.Destination) Handler {
+			return h.from(handlerKey{following, kind, s.route, to})
+		}
 		handler = h.funcs[i](t, handler)
 	}
 	return handler

@@ -55,12 +55,12 @@ func isOwnField(field string) bool {
 
 // depth returns the nesting depth of a decoded JSON value, which is 0 for a scalar.
 func depth(value any) (levels int) {
-	members, _ := value.([]any)
+	children, _ := value.([]any)
 	if object, isObject := value.(map[string]any); isObject {
-		members = slices.Collect(maps.Values(object))
+		children = slices.Collect(maps.Values(object))
 	}
-	for _, member := range members {
-		levels = max(levels, 1+depth(member))
+	for _, child := range children {
+		levels = max(levels, 1+depth(child))
 	}
 	return levels
 }
@@ -69,7 +69,7 @@ func depth(value any) (levels int) {
 const contextField = "max_model_len"
 
 // contextWindow returns the model's context window in tokens, or 0 if the card does not state it.
-func (c Card) context() int64 {
+func (c Card) contextWindow() int64 {
 	return cmp.Or(gjson.GetBytes(c, contextField).Int(), gjson.GetBytes(c, "meta.n_ctx").Int()) // llama.cpp uses meta.n_ctx.
 }
 
@@ -78,13 +78,13 @@ func (c Card) context() int64 {
 func WithSmallestContext(cards []Card) Card {
 	smallest := cards[0]
 	for _, c := range cards[1:] {
-		if smallest == nil || c.context() > 0 && (smallest.context() == 0 || c.context() < smallest.context()) {
+		if smallest == nil || c.contextWindow() > 0 && (smallest.contextWindow() == 0 || c.contextWindow() < smallest.contextWindow()) {
 			smallest = c
 		}
 	}
 	hasField := func(c Card) bool { return gjson.GetBytes(c, contextField).Exists() }
-	if smallest.context() > 0 && !hasField(smallest) && slices.ContainsFunc(cards, hasField) {
-		return fmt.Appendf(nil, "{%q:%d,%s", contextField, smallest.context(), []byte(smallest[1:]))
+	if smallest.contextWindow() > 0 && !hasField(smallest) && slices.ContainsFunc(cards, hasField) {
+		return fmt.Appendf(nil, "{%q:%d,%s", contextField, smallest.contextWindow(), []byte(smallest[1:]))
 	}
 	return smallest
 }

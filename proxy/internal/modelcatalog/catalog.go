@@ -18,8 +18,8 @@ const (
 	refreshInterval = 10 * time.Second
 	// maxFetchWait is how long Refresh makes a client wait for a fetch. The fetch then continues in the background
 	// until fetchTimeout.
-	fetchPatience = 500 * time.Millisecond
-	fetchTimeout  = 5 * time.Second
+	maxFetchWait = 500 * time.Millisecond
+	fetchTimeout = 5 * time.Second
 	// maxFetches is the maximum number of backends that are queried concurrently.
 	maxFetches  = 64
 	maxListSize = 1 << 20
@@ -139,7 +139,7 @@ func (c *Catalog) startFetch(backend string, engine *upstream.Cluster) engineLis
 	if list.isFetching || time.Since(list.fetched) < refreshInterval {
 		return *list
 	}
-	patience, endWait := context.WithTimeout(context.Background(), fetchPatience)
+	patience, endWait := context.WithTimeout(context.Background(), maxFetchWait)
 	ended := make(chan struct{})
 	list.isFetching, list.awaited, list.ended = true, patience.Done(), ended
 	go func() {
@@ -162,13 +162,13 @@ func (c *Catalog) fetch(engine *upstream.Cluster) map[string]Card {
 	defer func() { <-c.fetches }()
 	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
 	defer cancel()
-	question, err := http.NewRequestWithContext(ctx, http.MethodGet, "/v1/models", nil) //nolint:gocritic // The transports take nil for no body.
+	listRequest, err := http.NewRequestWithContext(ctx, http.MethodGet, "/v1/models", nil) //nolint:gocritic // The transports take nil for no body.
 	if err != nil {
 		return nil
 	}
-	answer, err := engine.Ask(question, maxListSize)
-	if err != nil || answer.Status != http.StatusOK {
+	response, err := engine.Ask(listRequest, maxListSize)
+	if err != nil || response.Status != http.StatusOK {
 		return nil
 	}
-	return parseCards(answer.Body)
+	return parseCards(response.Body)
 }

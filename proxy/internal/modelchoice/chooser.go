@@ -43,12 +43,12 @@ type candidate struct {
 	client uint64
 }
 
-func (m candidate) Object() string { return xdsname.Route(m.Route.Name) }
+func (c candidate) Object() string { return xdsname.Route(c.Route.Name) }
 
-func (m candidate) SharesName() bool { return m.rules.SharesAlias }
+func (c candidate) SharesName() bool { return c.rules.SharesAlias }
 
 // backend returns the name of the model's backend cluster. A model's route has exactly one backend.
-func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
+func (c candidate) backend() string { return c.Route.Forward.Destinations()[0].Cluster }
 
 // ChooseRoute replaces the request's matched route with the route of the chosen model, if several models share the
 // requested name.
@@ -58,16 +58,16 @@ func (c *Chooser) ChooseRoute(req *request.Request, r *http.Request) {
 		req.Client.ReadCredentials(r) // Save the credentials, because the fallback may need them after this route has removed or replaced them.
 	}
 	if rules.SharesAlias {
-		req.SetRoute(c.share(req, r), r)
+		req.SetRoute(c.routeForAlias(req, r), r)
 	}
 }
 
 // routeForAlias chooses the route for a request whose matched route shares its alias with other models.
-func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
-	admitting := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
+func (c *Chooser) routeForAlias(req *request.Request, r *http.Request) *routing.Route {
+	admitting := c.admitting(req, r, c.candidatesFor(req, r, req.Model.Name), req.Model.Name)
 	if len(admitting) == 0 {
 		// Choose a route that rejects the client just as if the private models did not exist.
-		for _, m := range c.behind(req, r, req.Model.Name) {
+		for _, m := range c.candidatesFor(req, r, req.Model.Name) {
 			if !c.IsPrivate(m.Route) {
 				return m.Route
 			}
@@ -77,7 +77,7 @@ func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 	if slices.ContainsFunc(admitting, func(m candidate) bool { return m.rules.Fallback != "" }) {
 		req.Client.ReadCredentials(r)
 	}
-	if route := c.wayToStored(req, r, admitting); route != nil {
+	if route := c.routeToStored(req, r, admitting); route != nil {
 		return route
 	}
 	return c.byWeight(req, r, admitting)
@@ -107,14 +107,14 @@ func (c *Chooser) peer(req *request.Request, r *http.Request, isFit func(candida
 	if !rules.SharesAlias {
 		return nil
 	}
-	all := untried(req, c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name))
+	all := untried(req, c.admitting(req, r, c.candidatesFor(req, r, rules.Alias), req.Model.Name))
 	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return !isFit(m) }))
 }
 
 // WasAskedFor reports whether the request's current model is one of the models that serve the name the client asked
 // for. That can be true after a fallback, for example if a canary falls back to the stable model of its own alias.
 func (c *Chooser) WasAskedFor(req *request.Request, r *http.Request) bool {
-	all := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
+	all := c.admitting(req, r, c.candidatesFor(req, r, req.Model.Name), req.Model.Name)
 	return slices.ContainsFunc(all, func(m candidate) bool { return m.Object() == xdsname.Route(req.Route.Name) })
 }
 
@@ -131,12 +131,12 @@ func (c *Chooser) Fallback(req *request.Request, r *http.Request) *routing.Route
 // fallbacksOf returns the models that can serve the request as the route's fallback. There can be several if the
 // fallback is a shared alias.
 func (c *Chooser) fallbacksOf(req *request.Request, r *http.Request, route *routing.Route) []candidate {
-	return c.admitting(req, r, c.behind(req, r, c.config.Rules(route).Fallback), "")
+	return c.admitting(req, r, c.candidatesFor(req, r, c.config.Rules(route).Fallback), "")
 }
 
 // candidatesFor returns the route rules that serve a model name for this request, within the namespace of the request's
 // route.
-func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []candidate {
+func (c *Chooser) candidatesFor(req *request.Request, r *http.Request, name string) []candidate {
 	if name == "" {
 		return nil
 	}
@@ -174,24 +174,24 @@ func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidat
 	if len(all) == 0 {
 		return nil
 	}
-	shares := make([]modelrouting.WeightedModel, 0, 4)
+	weighted := make([]modelrouting.WeightedModel, 0, 4)
 	for _, m := range all {
-		shares = append(shares, modelrouting.WeightedModel{Route: m.Object(), Weight: m.rules.Weight, Readiness: c.readiness(m)})
+		weighted = append(weighted, modelrouting.WeightedModel{Route: m.Object(), Weight: m.rules.Weight, Readiness: c.readiness(m)})
 	}
-	answers, due := modelrouting.Choose(c.conversationOf(req, r, all), shares)
-	if due != answers && shares[due].Readiness == modelrouting.ScaledToZero {
+	chosen, due := modelrouting.Choose(c.conversationOf(req, r, all), weighted)
+	if due != chosen && weighted[due].Readiness == modelrouting.ScaledToZero {
 		req.Model.BackendToActivate = all[due].backend()
 	}
 	req.Model.ScaledToZeroPeers = nil
-	for i, s := range shares {
-		if i != answers && s.Readiness == modelrouting.ScaledToZero && shares[answers].Readiness == modelrouting.ScaledToZero {
+	for i, s := range weighted {
+		if i != chosen && s.Readiness == modelrouting.ScaledToZero && weighted[chosen].Readiness == modelrouting.ScaledToZero {
 			req.Model.ScaledToZeroPeers = append(req.Model.ScaledToZeroPeers, all[i].backend())
 		}
 	}
-	req.Model.HasPeer = slices.ContainsFunc(shares, func(s modelrouting.WeightedModel) bool {
-		return s != shares[answers] && s.Readiness != modelrouting.Down
+	req.Model.HasPeer = slices.ContainsFunc(weighted, func(s modelrouting.WeightedModel) bool {
+		return s != weighted[chosen] && s.Readiness != modelrouting.Down
 	})
-	return all[answers].Route
+	return all[chosen].Route
 }
 
 // conversationOf returns a hash that keeps all requests of a conversation on the same model, or a random number if the

@@ -69,7 +69,7 @@ func (c *Chooser) creatorOf(id *responseid.ID, models []*routing.Model) string {
 
 // routeToStored returns the route of the candidate that stores the response that the request refers to, or of the
 // candidate whose fallback stores it. It returns nil if there is no such candidate.
-func (c *Chooser) wayToStored(req *request.Request, r *http.Request, all []candidate) *routing.Route {
+func (c *Chooser) routeToStored(req *request.Request, r *http.Request, all []candidate) *routing.Route {
 	id := req.StoredResponseID(r)
 	if id == nil {
 		return nil

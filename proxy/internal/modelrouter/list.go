@@ -38,9 +38,9 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 	}
 	maps.Copy(req.ResponseHeaders(), forPage)
 	if outcome != modelrouting.Listed {
-		return rt.refuse(req, r, errorOf(outcome, wanted))
+		return rt.reject(req, r, errorOf(outcome, wanted))
 	}
-	return rt.answer(req, r, func() (*http.Response, error) {
+	return rt.respondForHost(req, r, func() (*http.Response, error) {
 		if wanted != "" {
 			return req.ReplyJSON(rt.entries([]string{wanted}, routes)[0]), nil
 		}

@@ -46,15 +46,15 @@ func Find(req *request.Request, routes *routing.Routes, r *http.Request) request
 // Router handles the requests for which Find has returned models. Each configuration has its own Router.
 type Router struct {
 	*modelchoice.Chooser
-	config     *request.Config
-	handlers   *middleware.Handlers
-	catalog    *modelcatalog.Catalog
-	statements *usageapi.Reader
+	config      *request.Config
+	handlers    *middleware.Handlers
+	catalog     *modelcatalog.Catalog
+	usageReader *usageapi.Reader
 }
 
 // NewRouter returns a Router that passes requests to handlers once it has selected their route.
-func NewRouter(c *request.Config, chooser *modelchoice.Chooser, handlers *middleware.Handlers, catalog *modelcatalog.Catalog, statements *usageapi.Reader) *Router {
-	return &Router{Chooser: chooser, config: c, handlers: handlers, catalog: catalog, statements: statements}
+func NewRouter(c *request.Config, chooser *modelchoice.Chooser, handlers *middleware.Handlers, catalog *modelcatalog.Catalog, usageReader *usageapi.Reader) *Router {
+	return &Router{Chooser: chooser, config: c, handlers: handlers, catalog: catalog, usageReader: usageReader}
 }
 
 // Handle matches a request against the routes again, using the model name in its body, and returns the response.
@@ -73,11 +73,11 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	}
 	// A client without a valid key must not be able to use up the memory for request bodies.
 	if r.Body != nil && rt.isUnknownToAll(req, r) {
-		return rt.refuse(req, r, request.ErrNoRoute) // API key validation rejects the request first, with a more specific error.
+		return rt.reject(req, r, request.ErrNoRoute) // API key validation rejects the request first, with a more specific error.
 	}
 	name, err := modelchoice.ReadModel(req, r)
 	if err != nil && !request.IsUnreadable(err) {
-		return rt.refuse(req, r, err)
+		return rt.reject(req, r, err)
 	}
 	req.SetRoute(nil, r) // Clear the route, so that a path rewrite on the host's default route does not change the operation.
 	if id := req.StoredResponseID(r); id != nil && !continuesWithModel(req) {
@@ -107,7 +107,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	if whyHidden != nil {
 		err = fmt.Errorf("%w: %w", err, whyHidden)
 	}
-	return rt.refuse(req, r, err)
+	return rt.reject(req, r, err)
 }
 
 // continuesWithModel reports whether a request with a sealed response ID continues that response through
@@ -145,7 +145,7 @@ func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
 // respondForHost calls respond to produce a response on behalf of the whole host. The Gateway's keys and plugins apply
 // to such a request too, but they are attached only to routes, so the request first passes through one route's
 // middleware.
-func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
+func (rt *Router) respondForHost(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
 	route := rt.mostOpenRoute(req, r)
 	AllowPage(req, nil, r)
 	req.SetRoute(nil, r) // The request is not attributed to any route in the access log and the metrics.
@@ -179,8 +179,8 @@ func (rt *Router) mostOpenRoute(req *request.Request, r *http.Request) *routing.
 	return cmp.Or(admitting, private, refusing, req.Route, req.Model.Offered[0].Route)
 }
 
-func (rt *Router) refuse(req *request.Request, r *http.Request, err error) (*http.Response, error) {
-	return rt.answer(req, r, func() (*http.Response, error) { return nil, err })
+func (rt *Router) reject(req *request.Request, r *http.Request, err error) (*http.Response, error) {
+	return rt.respondForHost(req, r, func() (*http.Response, error) { return nil, err })
 }
 
 func (rt *Router) pluginCount(route *routing.Route) int {

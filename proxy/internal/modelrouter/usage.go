@@ -65,26 +65,26 @@ func (rt *Router) usage(req *request.Request, r *http.Request) (*http.Response, 
 		// decide.
 		return req.Reply(http.StatusOK, http.Header{}, ""), nil
 	}
-	access, guarded := rt.accessOf(req, r)
-	if len(guarded) > 0 {
-		req.Model.Offered = guarded // Ignore models without keys. Such a model would admit the request, and hide that its key is wrong.
+	access, authenticated := rt.accessOf(req, r)
+	if len(authenticated) > 0 {
+		req.Model.Offered = authenticated // Ignore models without keys. Such a model would admit the request, and hide that its key is wrong.
 	}
 	switch query := r.URL.Query(); {
 	case len(access) == 0:
-		return rt.refuse(req, r, errNoClients) // A route that requires a key rejects the request first, with a more specific error.
+		return rt.reject(req, r, errNoClients) // A route that requires a key rejects the request first, with a more specific error.
 	case query.Has("month") || query.Has("day"):
-		return rt.refuse(req, r, errOtherPeriod)
+		return rt.reject(req, r, errOtherPeriod)
 	}
-	return rt.answer(req, r, func() (*http.Response, error) {
+	return rt.respondForHost(req, r, func() (*http.Response, error) {
 		req.ResponseHeaders().Set("Cache-Control", "no-store") // HTTP caches do not know that the response depends on X-Api-Key.
-		return req.ReplyJSON(rt.statements.Of(req.Context, access)), nil
+		return req.ReplyJSON(rt.usageReader.Of(req.Context, access)), nil
 	})
 }
 
 // accessOf returns the accounts whose usage the client may see, or nil if no policy knows the client. The second result
 // lists the models that require a key and that the client may use. If there are none, it lists the models that are
 // hidden from the client, or else the models that reject it.
-func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usageapi.Access, guarded []*routing.Model) {
+func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usageapi.Access, authenticated []*routing.Model) {
 	var hidden, refusing, closed []*routing.Model
 	var ofHidden []usageapi.Access
 	for _, m := range req.Model.Offered {
@@ -101,13 +101,13 @@ func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usag
 		default:
 			access = append(access, usageapi.Access{Model: m.Name, Accounts: accounts})
 			if finder >= 0 {
-				guarded = append(guarded, m)
+				authenticated = append(authenticated, m)
 			}
 		}
 	}
 	switch {
-	case len(guarded) > 0:
-		return access, guarded
+	case len(authenticated) > 0:
+		return access, authenticated
 	case len(hidden) > 0:
 		// A client that may not use any model on this host still sees the policy that authenticated it, but not the
 		// policies after that policy.

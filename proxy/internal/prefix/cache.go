@@ -53,7 +53,7 @@ type Cache struct {
 	newest, oldest stamp
 	filled         int
 	// fillFraction is the fraction of the cache that is filled. Once it reaches 1, each new prompt evicts another.
-	share float64
+	fillFraction float64
 
 	// sequences lists the running and waiting sequences, oldest first. begun counts all sequences that have ever begun.
 	sequences []sequence
@@ -112,7 +112,7 @@ func (c *Cache) Clear() {
 	}
 	clear(c.table)
 	clear(c.released[:])
-	c.reportsIn, c.share = nil, 0
+	c.reportsIn, c.fillFraction = nil, 0
 	for i := range c.sequences {
 		c.sequences[i].Prompt = c.sequences[i].Prompt.withoutHashes()
 	}
@@ -165,7 +165,7 @@ func (c *Cache) Uncached(p *Prompt) int { return p.sizeAfter(c.match(p, match{})
 // AddName records that the server has handled the conversation or the stored response whose name has the given hash.
 func (c *Cache) AddName(name uint64, m *Model) {
 	c.resize(m)
-	*c.table.place(tagOf(name)) = c.newest
+	*c.table.findOrInsert(tagOf(name)) = c.newest
 }
 
 // HasName reports whether the Cache still remembers a hash that was passed to AddName. It returns false for 0.
@@ -182,10 +182,10 @@ func (c *Cache) Begin(call Sequence, m *Model) Forecast {
 	found := c.match(p, match{})
 	forecast := c.forecast(p, found, m)
 	c.begun++
-	s := sequence{Sequence: call, stamp: c.begun | running, cached: found.cached, own: p.sizeAfter(len(p.checkpoints)) + m.answerSize()}
+	s := sequence{Sequence: call, stamp: c.begun | running, cached: found.cached, own: p.sizeAfter(len(p.checkpoints)) + m.meanOutputSize()}
 	s.held = s.own
 	for i, checkpoint := range p.checkpoints {
-		if used := c.table.place(tagOf(checkpoint.hash)); *used < running {
+		if used := c.table.findOrInsert(tagOf(checkpoint.hash)); *used < running {
 			size := p.step(i)
 			c.takeOut(*used, size)
 			*used, s.held = s.stamp, s.held+size
@@ -199,7 +199,7 @@ func (c *Cache) Begin(call Sequence, m *Model) Forecast {
 	if s.OfPeer {
 		c.ofPeers += 1 + s.Further
 	}
-	c.fill(forecast.Uncached + m.answerSize())
+	c.fill(forecast.Uncached + m.meanOutputSize())
 	c.endOverdue()
 	c.evict()
 	return forecast
@@ -223,7 +223,7 @@ func (c *Cache) End(id uint64, refused bool) {
 		*released += s.own
 	}
 	for i, checkpoint := range s.Prompt.checkpoints {
-		switch used := c.table.place(tagOf(checkpoint.hash)); {
+		switch used := c.table.findOrInsert(tagOf(checkpoint.hash)); {
 		case *used >= running && *used != s.stamp: // Another running sequence is using this prefix.
 		case !refused || i < s.cached:
 			c.takeOut(*used, s.Prompt.step(i))
@@ -285,7 +285,7 @@ func (c *Cache) FirstBegan() time.Time {
 
 // fractionInUse returns the fraction of the cache that the open sequences occupy. It is above 1 if some of them have to
 // wait for space.
-func (c *Cache) shareInUse(m *Model) float64 { return float64(c.held) / m.statedSize(c.engine) }
+func (c *Cache) fractionInUse(m *Model) float64 { return float64(c.held) / m.statedSize(c.engine) }
 
 // takeOut subtracts the size of a prefix that is being reused from the generation in which it was released.
 func (c *Cache) takeOut(used stamp, size int) {
@@ -314,7 +314,7 @@ func (c *Cache) evict() {
 			break
 		}
 	}
-	c.share = min(1, float64(used)/float64(max(1, c.size)))
+	c.fillFraction = min(1, float64(used)/float64(max(1, c.size)))
 }
 
 // depth returns the depth of the middle of a generation: the size of the running prompts, all newer generations, and

@@ -64,7 +64,7 @@ func writeEnds(digest *xxhash.Digest, text []byte) {
 // firstUserMessage returns the position of the first user message in the body, or a zero Span if there is none.
 // preamble is the size of everything that the model reads before that message.
 func firstUserMessage(r *payload.Request) (message payload.Span, preamble int) {
-	for _, m := range openers {
+	for _, m := range preambleFields {
 		preamble += len(r.Raw(m))
 	}
 	if input := r.Raw(payload.Input); len(input) > 0 && input[0] == '"' {

@@ -21,7 +21,7 @@ const (
 	// Running sequences cost nothing while they occupy at most freeFraction of a cache, because counting them there
 	// loses more cache hits than it gains. Above that, a prompt costs spaceCost times its size, multiplied by the
 	// excess fraction of the cache that is in use.
-	freeShare, roomCost = 0.5, 4
+	freeFraction, spaceCost = 0.5, 4
 )
 
 // loads summarizes all servers: the lowest load, the mean load for a server of full weight, and the shortest wait.
@@ -45,8 +45,8 @@ func (l loads) passesOver(s *Server) bool { return s.Failing && s.Load > l.least
 // costOfCacheSpace returns a penalty that keeps long prompts away from servers whose caches are nearly full of running
 // sequences. There, such prompts would soon have to wait until other sequences end. A prompt that is already cached
 // needs that space too.
-func costOfRoom(p *Prompt, shareInUse float64) float64 {
-	return roomCost * max(0, shareInUse-freeShare) * float64(p.size)
+func costOfCacheSpace(p *Prompt, fractionInUse float64) float64 {
+	return spaceCost * max(0, fractionInUse-freeFraction) * float64(p.size)
 }
 
 // crowding is the moving average of how far a server's load is above the mean load, as a fraction of that mean.

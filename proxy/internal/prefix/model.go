@@ -30,8 +30,8 @@ type Model struct {
 	lastTokens int
 	// bytes, input, output and responses are decaying sums of the prompt sizes, the input tokens, the output tokens and
 	// the number of responses.
-	bytes, input, output, answers float64
-	correction                    correction
+	bytes, input, output, responses float64
+	correction                      correction
 }
 
 // Accuracy counts prompt tokens by whether the proxy correctly predicted that they were cached.
@@ -63,7 +63,7 @@ func (m *Model) sizeOf(e Engine) int { return int(m.statedSize(e) * m.correction
 
 // meanOutputSize returns the mean size of a response's output. Long responses run for longer, so this is also about
 // what a running sequence has generated so far.
-func (m *Model) answerSize() int { return int(m.output / max(1, m.answers) * m.bytesPerToken()) }
+func (m *Model) meanOutputSize() int { return int(m.output / max(1, m.responses) * m.bytesPerToken()) }
 
 // Forecast is a Cache's prediction of how much of a prompt the server has cached.
 type Forecast struct {
@@ -120,7 +120,7 @@ func (c *Cache) Learn(f Forecast, u Usage, m *Model) {
 	m.bytes += float64(f.size) - m.bytes/usageWindow
 	m.input += float64(u.Input) - m.input/usageWindow
 	m.output += float64(u.Output) - m.output/usageWindow
-	m.answers += 1 - m.answers/usageWindow
+	m.responses += 1 - m.responses/usageWindow
 
 	// Most engines report cached tokens only with a flag, or only in some of their APIs. Otherwise they report 0 or
 	// omit the count, so 0 is not meaningful until the server has reported more.

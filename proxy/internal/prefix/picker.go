@@ -91,9 +91,9 @@ type estimate struct {
 
 	// fillFraction is how full the server's cache is. If costs are equal, the emptiest cache wins, then the prompt's
 	// home server, and then the highest preference.
-	share      float64
-	preference float64
-	hasSession bool
+	fillFraction float64
+	preference   float64
+	hasSession   bool
 }
 
 func (e *estimate) isBetterThan(other *estimate) bool {
@@ -102,8 +102,8 @@ func (e *estimate) isBetterThan(other *estimate) bool {
 		return other.passedOver
 	case e.cost != other.cost:
 		return e.cost < other.cost
-	case e.share != other.share:
-		return e.share < other.share
+	case e.fillFraction != other.fillFraction:
+		return e.fillFraction < other.fillFraction
 	case e.isHome != other.isHome:
 		return e.isHome
 	}
@@ -181,31 +181,31 @@ func (p *Picker) passOverFull(servers []Server) {
 // addCostsOf adds the costs and savings that depend on the prompt to each server's estimate.
 func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 	weight := ownWeight + loads.mean/busyLoad + loads.leastWait/busyStep
-	place := p.forks.Place(prompt, len(servers))
+	placement := p.forks.Place(prompt, len(servers))
 
 	// unseen is the size of the part of the prompt that no server is expected to have cached.
-	unseen := prompt.size - place.common
+	unseen := prompt.size - placement.common
 	var found match
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
 		found = s.match(prompt, found) // The previous result is a good guess, because most servers have the same part, such as the system prompt.
-		e.uncached, e.preference = prompt.toCompute(found.cached), s.score(place.Shared)
+		e.uncached, e.preference = prompt.toCompute(found.cached), s.score(placement.Shared)
 		e.saving = weight * float64(prompt.size-e.uncached)
 		e.hasSession = s.HasName(prompt.session)
-		if e.hasSession || prompt.continues(found.cached, place) {
+		if e.hasSession || prompt.continues(found.cached, placement) {
 			e.saving += sessionBonus
 		}
 		if p.Informed {
-			e.share = s.share
+			e.fillFraction = s.fillFraction
 		}
 		unseen = min(unseen, e.uncached)
 	}
 
-	home := &p.estimates[p.home(place, servers)]
+	home := &p.estimates[p.home(placement, servers)]
 	home.isHome = true
 	// A common prefix counts as free on the home server, because many requests will use it. Otherwise a new server
 	// would never get its first request with that prefix.
-	home.saving += weight * float64(max(0, home.uncached-(prompt.size-place.common)))
+	home.saving += weight * float64(max(0, home.uncached-(prompt.size-placement.common)))
 	if !p.Informed {
 		home.saving += weight * chanceAtHome * float64(unseen)
 	}
@@ -213,24 +213,24 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
 		e.cost += weight*float64(prompt.size) - max(0, e.saving-loads.costOfCrowding(s))
-		e.cost += costOfRoom(prompt, s.shareInUse(p.Model))
+		e.cost += costOfCacheSpace(prompt, s.fractionInUse(p.Model))
 	}
 }
 
 // continues reports whether a prompt without a session name looks like the next turn of a conversation, on a server
 // that has cached the given number of its checkpoints. Such a prompt extends a cached start that is its own, unlike a
 // repeated prompt or a prompt that only shares a common prefix.
-func (p *Prompt) continues(checkpoints int, place Placement) bool {
+func (p *Prompt) continues(checkpoints int, placement Placement) bool {
 	cached := p.size - p.toCompute(checkpoints)
 	// A short turn ends before the next checkpoint, so the checkpoints alone cannot distinguish it from a repeated
 	// prompt.
-	hasGrown := checkpoints < len(p.checkpoints) || place.hasNewEnd
-	return p.session == 0 && hasGrown && cached >= p.marks[0].size && cached > place.common
+	hasGrown := checkpoints < len(p.checkpoints) || placement.hasNewEnd
+	return p.session == 0 && hasGrown && cached >= p.marks[0].size && cached > placement.common
 }
 
 // home returns the index of the server that a Placement selects. If some servers have already handled the prompt's
 // session, it chooses among these servers only.
-func (p *Picker) home(place Placement, servers []Server) int {
+func (p *Picker) home(placement Placement, servers []Server) int {
 	isKnownSession := slices.ContainsFunc(p.estimates, func(e estimate) bool { return e.hasSession })
 	p.order = p.order[:0]
 	for i := range p.estimates {
@@ -239,12 +239,14 @@ func (p *Picker) home(place Placement, servers []Server) int {
 		}
 	}
 	bySharedKey := func(a, b int) int { return cmp.Compare(p.estimates[b].preference, p.estimates[a].preference) }
-	if place.Width == 1 {
+	if placement.Width == 1 {
 		return slices.MinFunc(p.order, bySharedKey)
 	}
 	slices.SortFunc(p.order, bySharedKey)
-	byOwnKey := func(a, b int) int { return cmp.Compare(servers[b].score(place.Own), servers[a].score(place.Own)) }
-	return slices.MinFunc(p.order[:min(place.Width, len(p.order))], byOwnKey)
+	byOwnKey := func(a, b int) int {
+		return cmp.Compare(servers[b].score(placement.Own), servers[a].score(placement.Own))
+	}
+	return slices.MinFunc(p.order[:min(placement.Width, len(p.order))], byOwnKey)
 }
 
 // score returns the server's score for a key under weighted rendezvous hashing. A key belongs to the server with the

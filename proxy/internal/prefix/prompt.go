@@ -90,7 +90,7 @@ type mark struct {
 
 // cacheKeyFields lists the request fields that are hashed before the prompt, because engines use them to separate
 // caches, or because they can change the start of the rendered prompt.
-var separators = [...]payload.Field{
+var cacheKeyFields = [...]payload.Field{
 	payload.CacheSalt, payload.ExtraKey, payload.LoRAPath, payload.LoRA,
 	payload.ChatTemplate, payload.ChatTemplateKwargs, payload.ReasoningEffort, payload.Reasoning, payload.MMProcessorKwargs,
 }
@@ -98,7 +98,7 @@ var separators = [...]payload.Field{
 // preambleFields lists the request fields that the model reads before the messages or the text. It includes the media
 // fields of SGLang's and Ollama's native APIs. Such media can be placed anywhere in the text, so none of the text is
 // expected to be cached unless the media are the same.
-var openers = [...]payload.Field{
+var preambleFields = [...]payload.Field{
 	payload.Tools, payload.System, payload.Instructions, payload.Documents,
 	payload.ImageData, payload.AudioData, payload.VideoData, payload.Images,
 }
@@ -115,7 +115,7 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 	// Hash the conversation's name before the cacheKeyFields, so that it survives a change in one of them. Most
 	// templates then change only the end of the prompt.
 	named := h.hashOfName(cmp.Or(r.Text(payload.PromptCacheKey), session(header)))
-	for _, m := range separators {
+	for _, m := range cacheKeyFields {
 		if r.Has(m) {
 			_, _ = h.digest.WriteString(m.String())
 			_, _ = h.digest.Write(r.Raw(m))
@@ -203,7 +203,7 @@ func (h *hasher) hashOfName(name string) uint64 {
 // these marks, which stays the same when a conversation grows.
 func (h *hasher) addPrompt(o *inference.Operation) (preamble, opening int) {
 	r := h.request
-	for _, m := range openers {
+	for _, m := range preambleFields {
 		if s := r.Span(m); s.End > 0 {
 			h.add(afterAttribution(r.Data, s.Start, s.End), s.End)
 		}

@@ -40,7 +40,7 @@ func (t table) lastUse(hash uint64) stamp {
 
 // findOrInsert returns a pointer to a prefix's stamp for the caller to set. If the prefix is new, it replaces the
 // bucket's oldest entry, and its stamp is 0.
-func (t table) place(tag uint32) *stamp {
+func (t table) findOrInsert(tag uint32) *stamp {
 	b := t.bucketOf(tag)
 	oldest := &b[0]
 	for i := range b {
@@ -62,7 +62,7 @@ func (t table) resize(buckets int) table {
 	for i := range t {
 		for _, e := range &t[i] {
 			if e.used != 0 {
-				*resized.place(e.tag) = e.used
+				*resized.findOrInsert(e.tag) = e.used
 			}
 		}
 	}

@@ -56,7 +56,7 @@ func (c *Cache) Segments() int { return len(c.table) / segmentBuckets }
 func (c *Cache) Segment(number int, m *Model) *Segment {
 	s := &Segment{newest: c.newest, entries: make([]entry, 0, segmentBuckets*len(bucket{})), header: segmentHeader{
 		Tokens: saturate(c.engine.Tokens), LastTokens: saturate(m.lastTokens), Held: saturate(c.held), KeepsNothing: c.engine.KeepsNothing,
-		Bytes: m.bytes, Input: m.input, Output: m.output, Responses: m.answers,
+		Bytes: m.bytes, Input: m.input, Output: m.output, Responses: m.responses,
 		Classes: int16(m.correction.classes), Generations: uint16(min(c.newest, generations)),
 	}}
 	for class, surplus := range &m.correction.surplus {
@@ -158,10 +158,10 @@ func (m *Model) merge(h *segmentHeader) {
 	if m.lastTokens == 0 {
 		m.lastTokens = int(h.LastTokens)
 	}
-	if h.Responses <= m.answers {
+	if h.Responses <= m.responses {
 		return
 	}
-	m.bytes, m.input, m.output, m.answers, m.correction.classes = h.Bytes, h.Input, h.Output, h.Responses, int(h.Classes)
+	m.bytes, m.input, m.output, m.responses, m.correction.classes = h.Bytes, h.Input, h.Output, h.Responses, int(h.Classes)
 	for class, surplus := range &h.Surplus {
 		m.correction.surplus[class] = float64(surplus)
 	}

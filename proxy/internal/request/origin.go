@@ -40,8 +40,8 @@ func (t Trust) Origin(r *http.Request, peer netip.Addr, peerText string) Origin 
 	}
 	hops, host, proto := peerText, r.Host, o.Scheme
 	if o.proxied {
-		if believed := t.believed(r.Header["X-Forwarded-For"]); len(believed) > 0 {
-			o.Address, hops = believed[0], strings.Join(append(believed, hops), ", ")
+		if trusted := t.trustedHops(r.Header["X-Forwarded-For"]); len(trusted) > 0 {
+			o.Address, hops = trusted[0], strings.Join(append(trusted, hops), ", ")
 		}
 		if values := r.Header["X-Forwarded-Host"]; values != nil {
 			host = strings.Join(values, ", ")
@@ -59,7 +59,7 @@ func (t Trust) Origin(r *http.Request, peer netip.Addr, peerText string) Origin 
 
 // trustedHops returns the addresses at the end of X-Forwarded-For that trusted proxies added. The first address is the
 // client's.
-func (t Trust) believed(header []string) (addresses []string) {
+func (t Trust) trustedHops(header []string) (addresses []string) {
 	for _, hop := range slices.Backward(strings.Split(strings.Join(header, ","), ",")) {
 		a := parseHop(strings.TrimSpace(hop))
 		if !a.IsValid() {

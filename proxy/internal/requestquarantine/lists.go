@@ -32,19 +32,19 @@ type list struct {
 	// parameters is a hash of the request's identity and of everything in the body except the prompts.
 	parameters uint64
 	// initialCrashCount is the crash count that the list already had when it arrived.
-	strikesBefore int
+	initialCrashCount int
 	// responded is closed when a part gets a response before any part has failed.
-	answered chan struct{}
+	responded chan struct{}
 
 	mu sync.Mutex
 	// failures counts the failures of the list's parts. It starts at 1 if the list is the retry of a list that has
 	// failed.
-	failures  uint32
-	hasPassed bool
+	failures           uint32
+	hasPassedIsolation bool
 	// servers are the servers to which the latest isolation confines the list, and isolationEnd is when that isolation
 	// expires.
-	places []isolationServer
-	ends   time.Time
+	servers      []isolationServer
+	isolationEnd time.Time
 }
 
 // isolationServer is one of the few servers that may run a list's parts while the list is isolated.
@@ -64,12 +64,12 @@ func (r *Request) Split(ctx context.Context, parameters ...[]byte) (Request, err
 		return Request{}, nil
 	}
 	r.Identify() // Hash the client's original body now, because the parts do not have it.
-	strikes, err := r.check(ctx)
-	l := &list{parameters: r.atModel(r.hash(parameters...)), strikesBefore: strikes, answered: make(chan struct{})}
+	crashCount, err := r.check(ctx)
+	l := &list{parameters: r.withModel(r.hash(parameters...)), initialCrashCount: crashCount, responded: make(chan struct{})}
 	if r.isRepeat {
 		l.failures = 1
 	} else {
-		l.hasPassed = r.records.areHarmless(l.parameters)
+		l.hasPassedIsolation = r.records.areHarmless(l.parameters)
 	}
 	part := *r
 	part.list = l
@@ -77,8 +77,8 @@ func (r *Request) Split(ctx context.Context, parameters ...[]byte) (Request, err
 }
 
 // isIsolated reports whether the list's parts are confined to a few servers. The caller must hold the mutex.
-func (l *list) isOnTrial() bool {
-	return !l.hasPassed && (len(l.places) == 0 || time.Now().Before(l.ends))
+func (l *list) isIsolated() bool {
+	return !l.hasPassedIsolation && (len(l.servers) == 0 || time.Now().Before(l.isolationEnd))
 }
 
 // IsIsolated reports whether the request may reach only the servers that the quarantine allows.
@@ -88,7 +88,7 @@ func (r *Request) IsIsolated() bool {
 	}
 	r.list.mu.Lock()
 	defer r.list.mu.Unlock()
-	return r.list.isOnTrial()
+	return r.list.isIsolated()
 }
 
 // ListServers returns the servers of one role to which a part of an isolated list is confined, or nil if any server
@@ -101,15 +101,15 @@ func (r *Request) ListServers(ofPrefill bool) (only []*Server, isStale bool) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !l.isOnTrial() {
+	if !l.isIsolated() {
 		return nil, false
 	}
-	for _, p := range l.places {
+	for _, p := range l.servers {
 		if p.isPrefill == ofPrefill {
 			only = append(only, p.server)
 		}
 	}
-	if hasRoom := len(only) == 0 || len(only) < suspicious && l.failures == 0; hasRoom {
+	if canAddServer := len(only) == 0 || len(only) < suspectThreshold && l.failures == 0; canAddServer {
 		only = nil
 	}
 	return only, l.failures != r.checkedFailures
@@ -124,15 +124,15 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !l.isOnTrial() {
-		l.hasPassed = true // The list has spread to other servers, so NoteWaiting must not restart its isolation.
+	if !l.isIsolated() {
+		l.hasPassedIsolation = true // The list has spread to other servers, so NoteWaiting must not restart its isolation.
 		return
 	}
 	if i := l.indexOf(s); i >= 0 {
-		l.places[i].parts++
+		l.servers[i].parts++
 		return
 	}
-	l.places, l.ends = append(l.places, isolationServer{s, isPrefill, 1}), time.Now().Add(r.records.listTrialTime)
+	l.servers, l.isolationEnd = append(l.servers, isolationServer{s, isPrefill, 1}), time.Now().Add(r.records.listIsolationTime)
 }
 
 // NoteWaiting extends the isolation of a part's list if s is one of the list's isolation servers. until is the last
@@ -142,8 +142,8 @@ func (r *Request) NoteWaiting(s *Server, until time.Time) {
 	l := r.list
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if ends := until.Add(r.records.listTrialTime); l.indexOf(s) >= 0 && ends.After(l.ends) {
-		l.ends = ends
+	if ends := until.Add(r.records.listIsolationTime); l.indexOf(s) >= 0 && ends.After(l.isolationEnd) {
+		l.isolationEnd = ends
 	}
 }
 
@@ -156,14 +156,14 @@ func (r *Request) NotTaken(s *Server) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if i := l.indexOf(s); i >= 0 && l.isOnTrial() {
-		l.places[i].parts--
-		l.places = slices.DeleteFunc(l.places, func(p isolationServer) bool { return p.parts == 0 })
+	if i := l.indexOf(s); i >= 0 && l.isIsolated() {
+		l.servers[i].parts--
+		l.servers = slices.DeleteFunc(l.servers, func(p isolationServer) bool { return p.parts == 0 })
 	}
 }
 
 func (l *list) indexOf(s *Server) int {
-	return slices.IndexFunc(l.places, func(p isolationServer) bool { return p.server == s })
+	return slices.IndexFunc(l.servers, func(p isolationServer) bool { return p.server == s })
 }
 
 // ListResponded returns a channel that is closed when a response to a part ends the isolation of the request's list. It
@@ -173,10 +173,10 @@ func (r *Request) ListResponded() <-chan struct{} {
 		return nil
 	}
 	select {
-	case <-r.list.answered:
+	case <-r.list.responded:
 		return nil
 	default:
-		return r.list.answered
+		return r.list.responded
 	}
 }
 
@@ -197,44 +197,44 @@ func (r *Request) Abandoned(failures ...Failure) {
 		all.mu.Lock()
 		defer all.mu.Unlock()
 		for _, f := range added {
-			all.ask(f)
+			all.checkHealth(f)
 		}
 	})
 }
 
 // noteResponse records that a part got a response. If this is the list's first response and no part has failed, it ends
 // the isolation and returns true, because the list's parameters have proved harmless.
-func (l *list) noteAnswer() (isHarmless bool) {
+func (l *list) noteResponse() (isHarmless bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	select {
-	case <-l.answered:
+	case <-l.responded:
 		return false
 	default:
 	}
 	if l.failures > 0 {
 		return false
 	}
-	l.hasPassed = true
-	close(l.answered)
+	l.hasPassedIsolation = true
+	close(l.responded)
 	return true
 }
 
 // noteFailure restarts the list's isolation after a part has failed. For each role, it keeps at most one server from
 // the current isolation, which must not be among the failed servers.
-func (l *list) noteFailure(failures []Failure, trialTime time.Duration) {
+func (l *list) noteFailure(failures []Failure, isolationTime time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var kept []isolationServer
-	for _, p := range l.places {
+	for _, p := range l.servers {
 		hasFailed := slices.ContainsFunc(failures, func(f Failure) bool { return f.Server == p.server })
 		roleHasServer := slices.ContainsFunc(kept, func(other isolationServer) bool { return other.isPrefill == p.isPrefill })
-		if l.isOnTrial() && !hasFailed && !roleHasServer {
+		if l.isIsolated() && !hasFailed && !roleHasServer {
 			kept = append(kept, p)
 		}
 	}
 	l.failures++
-	l.hasPassed, l.places, l.ends = false, kept, time.Now().Add(trialTime)
+	l.hasPassedIsolation, l.servers, l.isolationEnd = false, kept, time.Now().Add(isolationTime)
 }
 
 func (l *list) countFailures() uint32 {

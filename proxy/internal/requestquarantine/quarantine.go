@@ -35,9 +35,9 @@ const (
 	// IsolationTime is how long a request stays isolated, unless a response ends the isolation sooner.
 	IsolationTime = 1500 * time.Millisecond
 	// suspectThreshold is the crash count at which a request becomes a suspect, and is isolated from other suspects.
-	suspicious = 2
+	suspectThreshold = 2
 	// crashDetectionDelay is how long a server can still appear healthy after its engine has failed fatally.
-	dyingTime = 15 * time.Second
+	crashDetectionDelay = 15 * time.Second
 )
 
 // ErrRefused is returned for a request that is quarantined.
@@ -51,20 +51,20 @@ type record struct {
 	backends []string
 	// confirmed holds one failure for each server crash, so its length is the request's crash count. unconfirmed holds
 	// the failures whose servers are not known to have crashed.
-	strikes, unconfirmed []*failure
-	expires              time.Time
+	confirmed, unconfirmed []*failure
+	expires                time.Time
 	// counted is true once the quarantine of this request has been counted in the metric.
 	counted bool
 	// wasRejected is true once the request has been rejected. It keeps the request quarantined even if it turns out
 	// later that other requests were also in flight during a crash.
-	hasRefused bool
+	wasRejected bool
 }
 
 func (r *record) isQuarantined() bool {
 	// Require a retry, because copies of a popular prompt can be in flight on all servers of a failing node.
-	wasRepeated := slices.ContainsFunc(r.strikes, func(f *failure) bool { return f.isRepeat })
-	wasAlwaysAlone := !slices.ContainsFunc(r.strikes, func(f *failure) bool { return f.death.wasShared })
-	return r.hasRefused || wasRepeated && (len(r.strikes) > suspicious || len(r.strikes) == suspicious && wasAlwaysAlone)
+	wasRepeated := slices.ContainsFunc(r.confirmed, func(f *failure) bool { return f.isRepeat })
+	wasAlwaysAlone := !slices.ContainsFunc(r.confirmed, func(f *failure) bool { return f.crash.wasShared })
+	return r.wasRejected || wasRepeated && (len(r.confirmed) > suspectThreshold || len(r.confirmed) == suspectThreshold && wasAlwaysAlone)
 }
 
 // addUnconfirmed records a failure that is not known to be a crash. It keeps only the latest failure for each server,
@@ -76,23 +76,23 @@ func (r *record) addUnconfirmed(f *failure) {
 
 // addConfirmed adds a failure whose server is known to have crashed to the request's crash count. The copies or parts
 // of a request count once per crash, and the two servers of a prefill/decode pair count as one.
-func (r *record) addStrike(f *failure) {
+func (r *record) addConfirmed(f *failure) {
 	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(other *failure) bool { return other == f })
-	for _, earlier := range r.strikes {
-		if earlier.death == f.death || earlier.sending == f.sending {
+	for _, earlier := range r.confirmed {
+		if earlier.crash == f.crash || earlier.attemptID == f.attemptID {
 			earlier.isRepeat = earlier.isRepeat && f.isRepeat
 			return
 		}
 	}
-	r.strikes = append(r.strikes, f)
+	r.confirmed = append(r.confirmed, f)
 }
 
 // unconfirmedThatMatter returns the unconfirmed failures if confirming them would make the request a suspect, or else
 // nil. A crashing engine can return an ordinary error and briefly look healthy, so a failure is dropped only once its
 // server has been checked and crashDetectionDelay has passed.
 func (r *record) unconfirmedThatMatter(now time.Time) []*failure {
-	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(f *failure) bool { return f.wasAsked && now.Sub(f.at) >= dyingTime })
-	if len(r.strikes)+len(r.unconfirmed) < suspicious {
+	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(f *failure) bool { return f.wasHealthChecked && now.Sub(f.at) >= crashDetectionDelay })
+	if len(r.confirmed)+len(r.unconfirmed) < suspectThreshold {
 		return nil
 	}
 	return r.unconfirmed

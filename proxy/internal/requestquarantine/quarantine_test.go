@@ -192,7 +192,7 @@ func TestAServerCountsOnceForEachDeath(t *testing.T) {
 		l, m := NewRecords(nil, IsolationTime), &machine{}
 		for i := range 6 {
 			fail(Dead, m.send(t, l, "a"))
-			time.Sleep(time.Duration(i) * dyingTime / 2)
+			time.Sleep(time.Duration(i) * crashDetectionDelay / 2)
 		}
 		expect(t, l, "a", free)
 		m.health = Alive
@@ -202,7 +202,7 @@ func TestAServerCountsOnceForEachDeath(t *testing.T) {
 }
 
 func TestOnlyADeathSoonAfterAnErrorCounts(t *testing.T) {
-	for survives, want := range map[time.Duration]string{dyingTime / 2: refused, dyingTime: free} {
+	for survives, want := range map[time.Duration]string{crashDetectionDelay / 2: refused, crashDetectionDelay: free} {
 		synctest.Test(t, func(t *testing.T) {
 			l, first, second := NewRecords(nil, IsolationTime), &machine{}, &machine{}
 			fail(Alive, first.send(t, l, "a"))

@@ -18,21 +18,21 @@ const maxRecords = 4096
 
 // Records tracks the requests that this proxy Pod has seen fail on model servers.
 type Records struct {
-	seed          maphash.Seed
-	quarantined   prometheus.Counter
-	listTrialTime time.Duration
+	seed              maphash.Seed
+	quarantined       prometheus.Counter
+	listIsolationTime time.Duration
 	// expires is when the last record expires, or nil if there has never been one. It lets requests skip the mutex and
 	// the hashing of their bodies while there are no records, which is the usual case.
 	expires atomic.Pointer[time.Time]
 	// disabled contains the backends without a quarantine. It is written under the mutex, and can be nil.
 	disabled atomic.Pointer[map[string]bool]
 
-	mu       sync.Mutex
-	records  map[uint64]*record
-	sendings uint64
+	mu            sync.Mutex
+	records       map[uint64]*record
+	lastAttemptID uint64
 	// quarantinedKeys maps the commonKey of a quarantined request to the key of the record that caused the quarantine,
 	// so that other models reject the request too.
-	refusers map[uint64]uint64
+	quarantinedKeys map[uint64]uint64
 	// harmless maps the hash of a list's parameters to the time when a list of prompts with these parameters last got
 	// its first response.
 	harmless map[uint64]time.Time
@@ -40,10 +40,10 @@ type Records struct {
 
 // NewRecords returns empty Records, and registers their metric if registry is not nil. listIsolationTime should be
 // IsolationTime, except in tests that use a real clock.
-func NewRecords(registry prometheus.Registerer, listTrialTime time.Duration) *Records {
+func NewRecords(registry prometheus.Registerer, listIsolationTime time.Duration) *Records {
 	return &Records{
-		seed: maphash.MakeSeed(), listTrialTime: listTrialTime, records: map[uint64]*record{}, harmless: map[uint64]time.Time{},
-		refusers: map[uint64]uint64{},
+		seed: maphash.MakeSeed(), listIsolationTime: listIsolationTime, records: map[uint64]*record{}, harmless: map[uint64]time.Time{},
+		quarantinedKeys: map[uint64]uint64{},
 		quarantined: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_proxy_quarantined_requests_total",
 			Help: "Number of distinct requests blocked for 5 minutes because two or three servers crashed while processing them.",
@@ -73,7 +73,7 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 	}
 	now, r := time.Now(), all.find(request.key)
 	if r == nil {
-		all.makeRoom(now)
+		all.evict(now)
 		r = &record{key: request.key, commonKey: request.commonKey}
 		all.records[r.key] = r
 	}
@@ -82,21 +82,21 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 	}
 	r.expires = now.Add(Duration)
 	all.expires.Store(new(r.expires))
-	all.sendings++
+	all.lastAttemptID++
 	for _, reported := range failures {
 		// A list's parts count as retries. They are not independent copies, but one request that the proxy has sent to
 		// several servers.
-		f := &failure{Failure: reported, record: r, at: now, sending: all.sendings, isRepeat: request.isRepeat || request.list != nil}
+		f := &failure{Failure: reported, record: r, at: now, attemptID: all.lastAttemptID, isRepeat: request.isRepeat || request.list != nil}
 		r.addUnconfirmed(f)
 		added = append(added, f)
 		if f.ReportedCrash {
-			all.decide(f, Unknown)
+			all.confirmCrash(f, Unknown)
 		} else if f.WasCut {
-			all.ask(f)
+			all.checkHealth(f)
 		}
 	}
 	for _, f := range r.unconfirmedThatMatter(now) {
-		all.ask(f)
+		all.checkHealth(f)
 	}
 	if request.list != nil {
 		delete(all.harmless, request.list.parameters)
@@ -106,10 +106,10 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 
 // check waits for any necessary health checks, and returns whether the request has failed before, and its crash count.
 // It returns ErrRefused if the request is quarantined.
-func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool, strikes int, _ error) {
-	for _, answered := range all.askAgain(request) {
+func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool, crashCount int, _ error) {
+	for _, done := range all.recheckServers(request) {
 		select {
-		case <-answered:
+		case <-done:
 		case <-ctx.Done():
 			return false, 0, ctx.Err()
 		}
@@ -117,21 +117,21 @@ func (all *Records) check(ctx context.Context, request *Request) (hasFailed bool
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	own := all.find(request.key)
-	for _, r := range [...]*record{own, all.find(all.refusers[request.commonKey])} {
+	for _, r := range [...]*record{own, all.find(all.quarantinedKeys[request.commonKey])} {
 		if r != nil && r.isQuarantined() {
-			r.hasRefused = true
-			return true, len(r.strikes), ErrRefused
+			r.wasRejected = true
+			return true, len(r.confirmed), ErrRefused
 		}
 	}
 	if own == nil {
 		return false, 0, nil
 	}
-	return true, len(own.strikes), nil
+	return true, len(own.confirmed), nil
 }
 
 // recheckServers starts the health checks that must finish before a failed request is sent again. Each returned channel
 // is closed when its check is done.
-func (all *Records) askAgain(request *Request) (answers []<-chan struct{}) {
+func (all *Records) recheckServers(request *Request) (pending []<-chan struct{}) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	r := all.find(request.key)
@@ -139,34 +139,34 @@ func (all *Records) askAgain(request *Request) (answers []<-chan struct{}) {
 		return nil
 	}
 	for _, f := range r.unconfirmedThatMatter(time.Now()) {
-		answers = append(answers, all.ask(f))
+		pending = append(pending, all.checkHealth(f))
 	}
-	for _, f := range r.strikes {
+	for _, f := range r.confirmed {
 		// By the time the client retries, a crashed server may have restarted, and can then crash again.
-		if f.death.lasts() && !request.wasChecked {
-			answers = append(answers, all.ask(f))
+		if f.crash.isOngoing() && !request.wasChecked {
+			pending = append(pending, all.checkHealth(f))
 		}
 	}
-	return answers
+	return pending
 }
 
 // checkHealth schedules a health check of the server on which f occurred, and returns a channel that is closed when the
 // check is done. A server gets only one check at a time, however many requests it fails. The caller must hold the
 // mutex.
-func (all *Records) ask(f *failure) <-chan struct{} {
+func (all *Records) checkHealth(f *failure) <-chan struct{} {
 	s := f.Server
 	if s.next == nil {
-		s.next = &healthQuery{answered: make(chan struct{})}
+		s.next = &healthQuery{done: make(chan struct{})}
 	}
 	s.next.failures = append(s.next.failures, f)
-	if !s.asking {
-		s.asking = true
-		go all.askAll(s)
+	if !s.isChecking {
+		s.isChecking = true
+		go all.runHealthChecks(s)
 	}
-	return s.next.answered
+	return s.next.done
 }
 
-func (all *Records) askAll(s *Server) {
+func (all *Records) runHealthChecks(s *Server) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	for s.next != nil {
@@ -176,35 +176,35 @@ func (all *Records) askAll(s *Server) {
 		health, lastCall := q.failures[0].Ask()
 		all.mu.Lock()
 		for _, f := range q.failures {
-			f.wasAsked = true
-			all.decide(f, health)
+			f.wasHealthChecked = true
+			all.confirmCrash(f, health)
 		}
-		s.note(health, lastCall)
-		close(q.answered)
+		s.noteHealth(health, lastCall)
+		close(q.done)
 	}
-	s.asking = false
+	s.isChecking = false
 }
 
 // confirmCrash adds f to its request's crash count if the server turns out to have crashed during the call. The caller
 // must hold the mutex.
-func (all *Records) decide(f *failure, health Health) {
-	if f.death != nil {
+func (all *Records) confirmCrash(f *failure, health Health) {
+	if f.crash != nil {
 		return
 	}
-	f.death = f.Server.deathOf(f, health)
-	if f.death == nil {
+	f.crash = f.Server.crashOf(f, health)
+	if f.crash == nil {
 		return
 	}
-	f.death.add(f)
+	f.crash.add(f)
 	r := f.record
 	if wasCleared := all.records[r.key] != r; wasCleared {
 		return
 	}
-	r.addStrike(f)
+	r.addConfirmed(f)
 	if !r.isQuarantined() {
 		return
 	}
-	all.refusers[r.commonKey] = r.key
+	all.quarantinedKeys[r.commonKey] = r.key
 	if !r.counted {
 		r.counted = true
 		all.quarantined.Inc()
@@ -222,19 +222,19 @@ func (all *Records) find(key uint64) *record {
 
 // evict frees space for a new record. It drops the expired records and, if that is not enough, a record with the lowest
 // crash count. The caller must hold the mutex.
-func (all *Records) makeRoom(now time.Time) {
+func (all *Records) evict(now time.Time) {
 	maps.DeleteFunc(all.records, func(_ uint64, r *record) bool { return !now.Before(r.expires) })
-	maps.DeleteFunc(all.refusers, func(_, key uint64) bool { return all.records[key] == nil })
+	maps.DeleteFunc(all.quarantinedKeys, func(_, key uint64) bool { return all.records[key] == nil })
 	if len(all.records) < maxRecords {
 		return
 	}
 	// A flood of merely invalid requests must not evict the record of a request that crashes servers.
 	var dropped *record
 	for _, r := range all.records {
-		if dropped == nil || len(r.strikes) < len(dropped.strikes) {
+		if dropped == nil || len(r.confirmed) < len(dropped.confirmed) {
 			dropped = r
 		}
-		if len(r.strikes) == 0 {
+		if len(r.confirmed) == 0 {
 			break
 		}
 	}

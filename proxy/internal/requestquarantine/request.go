@@ -65,7 +65,7 @@ func (r *Request) Identify() bool {
 		return false
 	}
 	r.commonKey, r.content = r.hash(data), nil
-	r.key = r.atModel(r.commonKey)
+	r.key = r.withModel(r.commonKey)
 	return true
 }
 
@@ -82,7 +82,7 @@ func (r *Request) hash(texts ...[]byte) uint64 {
 }
 
 // withModel mixes the request's model name into hash. The result is never 0.
-func (r *Request) atModel(hash uint64) uint64 {
+func (r *Request) withModel(hash uint64) uint64 {
 	return (hash ^ maphash.String(r.records.seed, r.identity.Model)) | 1
 }
 
@@ -92,8 +92,8 @@ func (r *Request) Check(ctx context.Context) error {
 	if r.list != nil {
 		r.checkedFailures = r.list.countFailures()
 	}
-	strikes, err := r.check(ctx)
-	if err == nil && r.list != nil && r.isSuspect && strikes > r.list.strikesBefore {
+	crashCount, err := r.check(ctx)
+	if err == nil && r.list != nil && r.isSuspect && crashCount > r.list.initialCrashCount {
 		return errListFailed
 	}
 	return err
@@ -106,7 +106,7 @@ func (r *Request) IsRefused(ctx context.Context) bool {
 	return errors.Is(err, ErrRefused)
 }
 
-func (r *Request) check(ctx context.Context) (strikes int, err error) {
+func (r *Request) check(ctx context.Context) (crashCount int, err error) {
 	defer func() { r.wasChecked = true }()
 	r.isRepeat, r.isSuspect = false, false
 	if r.records.isEmpty() || r.records.isDisabled(r.identity.Backend) {
@@ -118,9 +118,9 @@ func (r *Request) check(ctx context.Context) (strikes int, err error) {
 	if !r.Identify() {
 		return 0, nil
 	}
-	r.isRepeat, strikes, err = r.records.check(ctx, r)
-	r.isSuspect = strikes >= suspicious
-	return strikes, err
+	r.isRepeat, crashCount, err = r.records.check(ctx, r)
+	r.isSuspect = crashCount >= suspectThreshold
+	return crashCount, err
 }
 
 // IsolationState returns the request's isolation state as of the last Check.
@@ -146,7 +146,7 @@ func (r *Request) Failed(failures ...Failure) {
 	}
 	// Update the list after the record, so that a part that sees the new isolation also finds the failure in its Check.
 	if r.list != nil {
-		r.list.noteFailure(failures, r.records.listTrialTime)
+		r.list.noteFailure(failures, r.records.listIsolationTime)
 	}
 }
 
@@ -159,7 +159,7 @@ func (r *Request) Succeeded() {
 		}
 		return
 	}
-	isHarmless := r.list.noteAnswer()
+	isHarmless := r.list.noteResponse()
 	if isHarmless {
 		r.records.noteHarmless(r.list.parameters)
 	}

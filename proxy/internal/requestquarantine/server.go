@@ -48,20 +48,20 @@ type failure struct {
 	record *record
 	at     time.Time
 	// attemptID identifies the attempt that failed. It is the same for both servers of a prefill/decode pair.
-	sending uint64
+	attemptID uint64
 	// isRepeat is true if the request was sent after an earlier failure, or is a part of a list of prompts.
 	isRepeat bool
 	// wasHealthChecked is true if the server's health has been checked since the failure.
-	wasAsked bool
+	wasHealthChecked bool
 	// crash is nil unless the server is known to have crashed while this call was in flight.
-	death *serverCrash
+	crash *serverCrash
 }
 
 // serverCrash describes one crash of a server, and which calls it affected.
 type serverCrash struct {
 	// lastOpen is the number of the last call that began before the crash. Later calls, up to lastWhileDown, reached a
 	// server that had already crashed.
-	lastOpen, lastInVain uint64
+	lastOpen, lastWhileDown uint64
 	// key identifies the first request that failed in the crash. wasShared is true if another request was in flight
 	// too.
 	key       uint64
@@ -70,49 +70,49 @@ type serverCrash struct {
 
 // isOngoing reports whether the crashed engine may still be receiving calls, because no health check has found the
 // server Gone or Alive again.
-func (d *serverCrash) lasts() bool { return d.lastInVain == math.MaxUint64 }
+func (c *serverCrash) isOngoing() bool { return c.lastWhileDown == math.MaxUint64 }
 
-func (d *serverCrash) add(f *failure) {
-	d.wasShared = d.wasShared || f.WasShared || f.record.key != d.key
+func (c *serverCrash) add(f *failure) {
+	c.wasShared = c.wasShared || f.WasShared || f.record.key != c.key
 }
 
 // Server is the quarantine's state for one server. The zero value is ready for use. It is guarded by the mutex of
 // Records.
 type Server struct {
 	// lastCrash is the server's most recent crash, or nil.
-	death *serverCrash
+	lastCrash *serverCrash
 	// isChecking is true while a health check of the server is running. next is the check to run after that, or nil.
-	asking bool
-	next   *healthQuery
+	isChecking bool
+	next       *healthQuery
 }
 
 // healthQuery is one health check of a server. Its result applies to all failures that were queued since the previous
 // check began.
 type healthQuery struct {
 	failures []*failure
-	answered chan struct{}
+	done     chan struct{}
 }
 
 // crashOf returns the crash during which the failed call was in flight, or nil if there was none. It records a new
 // crash if necessary. health is the result of a check after the failure.
-func (s *Server) deathOf(f *failure, health Health) *serverCrash {
-	last := s.death
+func (s *Server) crashOf(f *failure, health Health) *serverCrash {
+	last := s.lastCrash
 	if last != nil && f.Call <= last.lastOpen {
 		return last
 	}
-	cameInVain := last != nil && f.Call <= last.lastInVain && f.Calls.LastWorked <= last.lastOpen
-	hasDied := f.ReportedCrash || health == Dead || health == Gone
-	if cameInVain || !hasDied {
+	arrivedWhileDown := last != nil && f.Call <= last.lastWhileDown && f.Calls.LastWorked <= last.lastOpen
+	hasCrashed := f.ReportedCrash || health == Dead || health == Gone
+	if arrivedWhileDown || !hasCrashed {
 		return nil
 	}
-	s.death = &serverCrash{lastOpen: f.Calls.Last, lastInVain: math.MaxUint64, key: f.record.key}
-	return s.death
+	s.lastCrash = &serverCrash{lastOpen: f.Calls.Last, lastWhileDown: math.MaxUint64, key: f.record.key}
+	return s.lastCrash
 }
 
 // noteHealth marks the server's latest crash as over if the health check shows that later calls cannot reach the same
 // crashed engine.
-func (s *Server) note(health Health, lastCall uint64) {
-	if s.death != nil && s.death.lasts() && (health == Alive || health == Gone) {
-		s.death.lastInVain = lastCall
+func (s *Server) noteHealth(health Health, lastCall uint64) {
+	if s.lastCrash != nil && s.lastCrash.isOngoing() && (health == Alive || health == Gone) {
+		s.lastCrash.lastWhileDown = lastCall
 	}
 }

@@ -296,7 +296,7 @@ func (e *auditEndpoint) decide(host auditHost, pod int, spans []otlptest.Span, s
 	e.pods[pod].exports++
 	if failure == isFlaky {
 		choices := []endpointFailure{isDown, failsAll, losesResponses, "", "", ""}
-		failure = choices[e.order.placeOf("export", pod, e.pods[pod].exports)%uint64(len(choices))]
+		failure = choices[e.order.positionOf("export", pod, e.pods[pod].exports)%uint64(len(choices))]
 	}
 	isPoison := func(s otlptest.Span) bool {
 		return strings.Contains(s.Get("gen_ai.input.messages"), text(poisonClient, 0))

@@ -47,7 +47,7 @@ func (r *request) fetchTwice(created *http.Response, in patientReader) *result {
 	text, _ := io.ReadAll(created.Body) // If the body lacks an ID, the fetch below fails.
 	fetch := func() (isCompleted bool, _ error) {
 		_, _ = fmt.Fprintf(r.conn, "GET %s/%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n",
-			responsesAPI, gjson.GetBytes(text, "id").Str, r.way().host, r.apiKey())
+			responsesAPI, gjson.GetBytes(text, "id").Str, r.target().host, r.apiKey())
 		response, err := http.ReadResponse(bufio.NewReader(in), nil)
 		if err != nil {
 			return false, err
@@ -63,7 +63,7 @@ func (r *request) fetchTwice(created *http.Response, in patientReader) *result {
 		}
 		if isCompleted {
 			_, _ = fetch() // The bill is the same if this second fetch fails.
-			return &result{outcome: answered}
+			return &result{outcome: completed}
 		}
 		time.Sleep(pollInterval)
 	}

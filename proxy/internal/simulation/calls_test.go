@@ -29,8 +29,8 @@ type call struct {
 	// stopsAfter is how long the user waits before canceling the call, or 0 if the user does not cancel it.
 	stopsAfter time.Duration
 
-	began time.Duration
-	tries int
+	began    time.Duration
+	attempts int
 	// last is the call's latest request, and ended is when a request of the call last finished.
 	last  *request
 	ended time.Duration
@@ -50,15 +50,15 @@ func (c *call) allTokens() (tokens int) {
 }
 
 func (c *call) isOver(now time.Duration) bool {
-	mayRetry := c.tries <= c.Retries && c.stopsAfter == 0 && (c.last.result == nil || !c.last.result.isFinal)
+	mayRetry := c.attempts <= c.Retries && c.stopsAfter == 0 && (c.last.result == nil || !c.last.result.isFinal)
 	return c.succeeded() || !mayRetry && c.hasBackedOff(now)
 }
 
-func (c *call) succeeded() bool { return c.last.result != nil && c.last.result.outcome == answered }
+func (c *call) succeeded() bool { return c.last.result != nil && c.last.result.outcome == completed }
 
 // hasBackedOff reports whether the call's last request has failed and the delay before a retry has passed.
 func (c *call) hasBackedOff(now time.Duration) bool {
-	return c.last.result != nil && !c.succeeded() && now >= c.ended+cmp.Or(c.last.result.retryAfter, firstBackoff<<(c.tries-1))
+	return c.last.result != nil && !c.succeeded() && now >= c.ended+cmp.Or(c.last.result.retryAfter, firstBackoff<<(c.attempts-1))
 }
 
 // caller generates the calls of one client during a run.

@@ -11,7 +11,7 @@ const readAheadTime = 200 * time.Millisecond
 
 // noteNeglected records in c, for each proxy Pod, a request that is waiting although a healthy engine has the needed
 // number of free slots.
-func (d *deployment) noteNeglected(c *census, needed int) {
+func (d *deployment) noteNeglected(c *slotCounts, needed int) {
 	now := c.time
 	engines := d.withoutSilentEngines(d.healthyEngines(now), now)
 	// A proxy Pod may not know yet that an engine is frozen, so the work on that engine also uses up unreserved slots.
@@ -19,15 +19,15 @@ func (d *deployment) noteNeglected(c *census, needed int) {
 	outsideReserveOnAll := d.leftOutsideReserve(d.engines)
 	for _, r := range c.waiting {
 		free := d.freeSlots(engines, r, anyRequest)
-		if mostOf(free) < needed || isBelowReserve(r) && outsideReserve < needed {
+		if mostFreeSlots(free) < needed || isBelowReserve(r) && outsideReserve < needed {
 			continue
 		}
 		isExcused := isBelowReserve(r) && reserveAtFrozenEngine.Applies(outsideReserveOnAll < needed) ||
-			keptForSlowReader.Applies(d.lacksRoomWithUnread(engines, r, needed, now)) ||
-			keptForMovedRequest.Applies(d.lacksRoomAfterMoves(engines, r, needed))
+			keptForSlowReader.Applies(d.lacksSlotsWithUnread(engines, r, needed, now)) ||
+			keptForMovedRequest.Applies(d.lacksSlotsAfterMoves(engines, r, needed))
 		if !isExcused {
 			c.neglected[r.plane] = r
-			c.fitsBesideEvenPeer[r.plane] = c.fitsBesideEvenPeer[r.plane] || mostOf(d.freeBesideEvenPeer(engines, r, now)) >= needed
+			c.fitsBesideEvenPeer[r.plane] = c.fitsBesideEvenPeer[r.plane] || mostFreeSlots(d.freeBesideEvenPeer(engines, r, now)) >= needed
 		}
 	}
 }
@@ -35,7 +35,7 @@ func (d *deployment) noteNeglected(c *census, needed int) {
 // timeBesideEvenPeer returns for how much of the current idle period a waiting request would have fit even if the other
 // proxy Pod's work were spread evenly over the engines. Uneven load therefore excuses only the moments that it
 // explains, and does not restart the period.
-func (d *deployment) timeBesideEvenPeer(plane int, isIdle func(*census) bool) (total time.Duration) {
+func (d *deployment) timeBesideEvenPeer(plane int, isIdle func(*slotCounts) bool) (total time.Duration) {
 	for i := len(d.history) - 2; i >= 0 && isIdle(&d.history[i]); i-- {
 		if c := &d.history[i]; c.fitsBesideEvenPeer[plane] {
 			total += d.history[i+1].time - c.time
@@ -46,25 +46,25 @@ func (d *deployment) timeBesideEvenPeer(plane int, isIdle func(*census) bool) (t
 
 // freeCapacity is the number of free slots on an engine, and the number of slots that a request's priority is still
 // allowed to use there.
-type room struct{ free, allowed int }
+type freeCapacity struct{ free, allowed int }
 
-func mostOf(rooms []room) (slots int) {
-	for _, r := range rooms {
+func mostFreeSlots(capacities []freeCapacity) (slots int) {
+	for _, r := range capacities {
 		slots = max(slots, min(r.free, r.allowed))
 	}
 	return slots
 }
 
 // freeSlots returns each engine's free capacity for the waiting request r, counting only the selected requests as load.
-func (d *deployment) freeSlots(engines []*engine, r *request, selected func(*request) bool) (rooms []room) {
+func (d *deployment) freeSlots(engines []*engine, r *request, selected func(*request) bool) (capacities []freeCapacity) {
 	for _, e := range engines {
-		left := room{free: d.Slots - e.load(selected), allowed: d.Slots}
+		left := freeCapacity{free: d.Slots - e.load(selected), allowed: d.Slots}
 		if isBelowReserve(r) {
 			left.allowed = d.unreserved(1) - e.load(belowReserveAnd(selected))
 		}
-		rooms = append(rooms, left)
+		capacities = append(capacities, left)
 	}
-	return rooms
+	return capacities
 }
 
 func belowReserveAnd(selected func(*request) bool) func(*request) bool {
@@ -73,8 +73,8 @@ func belowReserveAnd(selected func(*request) bool) func(*request) bool {
 
 // freeBesideEvenPeer returns the free capacity that the engines would have for r if the other proxy Pod's sequences
 // were spread evenly. A proxy Pod assumes that they are, as docs/queue.md states.
-func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.Duration) []room {
-	rooms, peer := d.freeSlots(engines, r, through(r.plane)), through(1-r.plane)
+func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.Duration) []freeCapacity {
+	capacities, peer := d.freeSlots(engines, r, through(r.plane)), through(1-r.plane)
 	// A proxy Pod reports its work on a stalled engine separately, so that work is not spread over the other engines.
 	notStalled := slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return e.isStalledFor(1-r.plane, now) })
 	sharing := max(1, len(d.withoutSilentEngines(notStalled, now)))
@@ -86,12 +86,12 @@ func (d *deployment) freeBesideEvenPeer(engines []*engine, r *request, now time.
 		}
 	}
 	// The remainder of the division could be on any engine, so assign it to the engines with the most free slots.
-	slices.SortFunc(rooms, func(a, b room) int { return min(b.free, b.allowed) - min(a.free, a.allowed) })
-	for i := range rooms {
-		rooms[i].free -= (all + sharing - 1 - i) / sharing
-		rooms[i].allowed -= (low + sharing - 1 - i) / sharing
+	slices.SortFunc(capacities, func(a, b freeCapacity) int { return min(b.free, b.allowed) - min(a.free, a.allowed) })
+	for i := range capacities {
+		capacities[i].free -= (all + sharing - 1 - i) / sharing
+		capacities[i].allowed -= (low + sharing - 1 - i) / sharing
 	}
-	return rooms
+	return capacities
 }
 
 // isStalledFor reports whether a proxy Pod must have noticed that its work on a frozen engine is stuck. The Pod notices
@@ -109,7 +109,7 @@ func (e *engine) isStalledFor(plane int, now time.Duration) bool {
 // lacksSlotsAfterMoves reports whether too few free slots remain after offsetting the requests that an ejection has
 // moved to a full engine. As docs/queue.md states, a proxy Pod leaves one slot empty for each moved request. Otherwise,
 // a failing server would move the whole queue to the other servers.
-func (d *deployment) lacksRoomAfterMoves(engines []*engine, r *request, needed int) bool {
+func (d *deployment) lacksSlotsAfterMoves(engines []*engine, r *request, needed int) bool {
 	free, excess := 0, 0
 	for _, e := range engines {
 		left, moved := d.Slots-e.load(anyRequest), 0
@@ -125,14 +125,14 @@ func (d *deployment) lacksRoomAfterMoves(engines []*engine, r *request, needed i
 
 // lacksSlotsWithUnread reports whether a request does not fit if the slots that its proxy Pod does not yet know to be
 // free are counted as used.
-func (d *deployment) lacksRoomWithUnread(engines []*engine, r *request, needed int, now time.Duration) bool {
-	rooms := d.freeSlots(engines, r, anyRequest)
+func (d *deployment) lacksSlotsWithUnread(engines []*engine, r *request, needed int, now time.Duration) bool {
+	capacities := d.freeSlots(engines, r, anyRequest)
 	for i, e := range engines {
 		unread := d.unreadSequences(r.plane, now, e)
-		rooms[i].free -= unread
-		rooms[i].allowed -= unread
+		capacities[i].free -= unread
+		capacities[i].allowed -= unread
 	}
-	return mostOf(rooms) < needed
+	return mostFreeSlots(capacities) < needed
 }
 
 // unreadSequences returns the number of sequences of slow readers that have just finished on the engines. A proxy Pod

@@ -60,15 +60,15 @@ func (w *world) configuration() *ir.Snapshot {
 }
 
 // publishedState is the part of a model's configuration that changes during a run.
-type standing struct {
+type publishedState struct {
 	endpoints    []ir.Endpoint
 	versions     *balancing.Versions
 	lostWorkers  *balancing.LostWorkers
 	noQuarantine bool
 }
 
-func (d *deployment) standing(now time.Duration) standing {
-	return standing{d.endpoints(), d.versions(now), d.lostWorkers(now), d.QuarantineOff.contains(now)}
+func (d *deployment) currentState(now time.Duration) publishedState {
+	return publishedState{d.endpoints(), d.versions(now), d.lostWorkers(now), d.QuarantineOff.contains(now)}
 }
 
 func (d *deployment) endpoints() (all []ir.Endpoint) {
@@ -119,7 +119,7 @@ func (m *model) backend(withoutRules bool) ir.Backend {
 		}
 	}
 	b := ir.Backend{Name: m.backendName(), Protocol: ir.HTTP1, Model: true, Balancing: settings}
-	if m.Engines == 0 && !m.IsStopped || m.Sleeps {
+	if m.Engines == 0 && !m.IsStopped || m.ScalesFromZero {
 		b.ScaleToZero = demand.Settings{Model: m.key(), Idle: time.Hour, Hold: m.queueTimeout(), MaxHeld: m.maxWaiting()}
 	}
 	return b

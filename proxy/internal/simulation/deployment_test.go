@@ -13,15 +13,15 @@ type deployment struct {
 	provider *engine
 	firstIP  int
 	replicas
-	hold
+	rolloutHold
 	// withoutWorker is the Pod that has lost its worker because of WorkerLoss, or nil.
 	withoutWorker *engine
 	// published is the state of the engines that was last sent to the proxy Pods.
-	published standing
+	published publishedState
 	// lastRestart is when the engine that crashed most recently accepts connections again.
 	lastRestart time.Duration
 	// crashes counts the engine crashes that each proxy Pod's requests have caused.
-	deaths [planes]int
+	crashes [planes]int
 	// requests contains the requests that are open or have ended since the last check. arrivals contains the jobs that
 	// have reached an engine since that check.
 	requests []*request
@@ -29,13 +29,13 @@ type deployment struct {
 	// spent is the token cost, by account, of the finished requests that have been removed from requests.
 	spent map[account]int
 	// history contains the slot counts at each check.
-	history []census
+	history []slotCounts
 	story   story
 }
 
 func newDeployment(m *model, firstIP int) *deployment {
 	d := &deployment{model: m, firstIP: firstIP, replicas: replicas{wanted: m.Engines}, spent: map[account]int{}}
-	if m.Sleeps {
+	if m.ScalesFromZero {
 		d.wanted = 0
 	}
 	for range d.wanted {
@@ -88,7 +88,7 @@ const priorities = 3
 
 // slotCounts is a snapshot of a model's running and waiting work, which the simulation counts independently of the
 // proxy.
-type census struct {
+type slotCounts struct {
 	time time.Duration
 	// open is the number of requests in each proxy Pod.
 	open [planes]int
@@ -108,7 +108,7 @@ type census struct {
 	fitsBesideEvenPeer [planes]bool
 }
 
-func (c *census) placedBy(plane int) (sequences int) {
+func (c *slotCounts) placedBy(plane int) (sequences int) {
 	for _, n := range c.placed[plane] {
 		sequences += n
 	}
@@ -126,8 +126,8 @@ func sequencesOn(engines []*engine) (sequences [planes][priorities]int) {
 	return sequences
 }
 
-func (d *deployment) takeCensus(now time.Duration) {
-	c := census{time: now}
+func (d *deployment) countSlots(now time.Duration) {
+	c := slotCounts{time: now}
 	healthy := d.healthyEngines(now)
 	c.placed, c.held = sequencesOn(healthy), sequencesOn(d.engines)
 	c.demand = c.held
@@ -148,7 +148,7 @@ func (d *deployment) takeCensus(now time.Duration) {
 	}
 	// While a prompt list is isolated, the history must not record neglected requests either. They would count against
 	// the first moment after the isolation.
-	if !slotsOfListOnTrial.Applies(d.mayHaveListOnTrial(now)) {
+	if !slotsOfIsolatedList.Applies(d.mayHaveIsolatedList(now)) {
 		d.noteNeglected(&c, needed)
 	}
 	d.history = append(d.history, c)
@@ -189,16 +189,16 @@ func (c *client) mayUseReserve() bool { return c.Priority >= reservedForPriority
 func isBelowReserve(r *request) bool { return !r.mayUseReserve() }
 
 // latest returns the most recent slot counts.
-func (d *deployment) latest() *census { return &d.history[len(d.history)-1] }
+func (d *deployment) latest() *slotCounts { return &d.history[len(d.history)-1] }
 
 // throughout reports whether a condition was true at every check in the last period. For any time before the first
 // check, the model is treated as having had no work.
-func (d *deployment) throughout(period time.Duration, holds func(*census) bool) bool {
+func (d *deployment) throughout(period time.Duration, holds func(*slotCounts) bool) bool {
 	since := d.latest().time - period
 	for i := len(d.history) - 1; i >= 0 && d.history[i].time >= since; i-- {
 		if !holds(&d.history[i]) {
 			return false
 		}
 	}
-	return since >= 0 || holds(&census{})
+	return since >= 0 || holds(&slotCounts{})
 }

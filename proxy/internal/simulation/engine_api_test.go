@@ -28,7 +28,7 @@ type engineAPI struct {
 
 func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	order := api.world.order
-	order.pass(order.placeOf(api.engine.ip, r.Header.Get(balancing.RankHeader), r.URL.Path, r.Header.Get(numberHeader), r.ContentLength))
+	order.pass(order.positionOf(api.engine.ip, r.Header.Get(balancing.RankHeader), r.URL.Path, r.Header.Get(numberHeader), r.ContentLength))
 	if r.Header.Get(userHeader) != "" {
 		api.world.engineGotUser.Store(true)
 	}
@@ -87,8 +87,8 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		}
 		ranks = ranks[rank : rank+1]
 	}
-	a := newAnswer(w, apiPath(r.URL.Path), body)
-	a.model, a.reportsCache = api.engine.model.name(), api.engine.PricesCache
+	resp := newEngineResponse(w, apiPath(r.URL.Path), body)
+	resp.model, resp.reportsCache = api.engine.model.name(), api.engine.PricesCache
 	sender := api.senderOf(r, data)
 	api.world.noteReceipt(api.engine, sender)
 	switch {
@@ -100,12 +100,12 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	}
 	api.world.noteSalt(api.engine, sender, body)
 	api.world.noteSideEffects(api.engine, sender, body)
-	found := api.world.meet(api.engine, sender)
+	found := api.world.injectFailure(api.engine, sender)
 	if found.Status != 0 {
 		if sender != nil {
 			api.world.locked(func() { sender.metEngineError = true })
 		}
-		a.fail(found)
+		resp.fail(found)
 		return
 	}
 	jobs, end := api.world.receive(ranks, sender, body)
@@ -116,30 +116,30 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	defer api.world.locked(end)
 	for _, j := range jobs {
 		for _, s := range j.sequences {
-			a.texts, a.promptTokens = append(a.texts, ""), a.promptTokens+s.tokens()
+			resp.texts, resp.promptTokens = append(resp.texts, ""), resp.promptTokens+s.tokens()
 		}
 	}
-	a.promptTokens /= max(1, int(body["n"].Int()))
+	resp.promptTokens /= max(1, int(body["n"].Int()))
 
-	a.begin()
-	var place uint64
+	resp.begin()
+	var position uint64
 	api.world.locked(func() {
-		api.engine.answers++
-		place = api.world.order.placeOf(api.engine.ip, api.engine.answers)
+		api.engine.responses++
+		position = api.world.order.positionOf(api.engine.ip, api.engine.responses)
 	})
-	for unfinished := len(a.texts); unfinished > 0; {
+	for unfinished := len(resp.texts); unfinished > 0; {
 		select {
 		case <-r.Context().Done():
 			return
 		case t := <-jobs[0].output:
-			api.world.order.pass(place)
-			a.add(t)
+			api.world.order.pass(position)
+			resp.add(t)
 			if t.last {
 				unfinished--
 			}
 		}
 	}
-	a.end()
+	resp.end()
 }
 
 // senderOf returns the simulated client request that an HTTP request belongs to, or nil for a health check.

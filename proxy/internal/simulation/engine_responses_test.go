@@ -43,11 +43,11 @@ var logprobs = `{"tokens":["` + strings.Repeat("x", 24<<10) + `"]}`
 type dialect interface {
 	// begin, add and end write a stream. begin is called before the engine has generated anything, add for each batch
 	// of tokens, and end after the last token.
-	begin(*answer)
-	add(a *answer, t tokens, text string)
-	end(*answer)
+	begin(*engineResponse)
+	add(resp *engineResponse, t tokens, text string)
+	end(*engineResponse)
 	// whole returns the JSON fields of a non-streaming response.
-	whole(*answer) string
+	whole(*engineResponse) string
 }
 
 var dialects = map[apiPath]dialect{
@@ -56,7 +56,7 @@ var dialects = map[apiPath]dialect{
 }
 
 // engineResponse is the response that an engine is writing for one request.
-type answer struct {
+type engineResponse struct {
 	w     http.ResponseWriter
 	api   apiPath
 	model string
@@ -71,144 +71,144 @@ type answer struct {
 	reportsCache bool
 }
 
-func newAnswer(w http.ResponseWriter, api apiPath, body map[string]gjson.Result) *answer {
-	a := &answer{
+func newEngineResponse(w http.ResponseWriter, api apiPath, body map[string]gjson.Result) *engineResponse {
+	resp := &engineResponse{
 		w: w, api: api, stream: body["stream"].Bool(), logprobs: "null",
 		includeUsage: body["stream_options"].Get("include_usage").Bool(), handsOver: isForPrefill(body),
 	}
-	a.runningUsage = a.includeUsage && body["stream_options"].Get("continuous_usage_stats").Bool()
+	resp.runningUsage = resp.includeUsage && body["stream_options"].Get("continuous_usage_stats").Bool()
 	if body["logprobs"].Exists() {
-		a.logprobs = logprobs
+		resp.logprobs = logprobs
 	}
-	return a
+	return resp
 }
 
-func (a *answer) begin() {
-	if !a.stream {
+func (resp *engineResponse) begin() {
+	if !resp.stream {
 		return
 	}
-	a.w.Header().Set("Content-Type", "text/event-stream")
-	if a.api == ollamaAPI {
-		a.w.Header().Set("Content-Type", "application/x-ndjson")
+	resp.w.Header().Set("Content-Type", "text/event-stream")
+	if resp.api == ollamaAPI {
+		resp.w.Header().Set("Content-Type", "application/x-ndjson")
 	}
-	dialects[a.api].begin(a)
-	a.w.(http.Flusher).Flush()
+	dialects[resp.api].begin(resp)
+	resp.w.(http.Flusher).Flush()
 }
 
-func (a *answer) add(t tokens) {
+func (resp *engineResponse) add(t tokens) {
 	text := strings.Repeat(tokenText, t.count)
-	if a.outputTokens == 0 {
-		a.cachedTokens = t.cached // vLLM reports the cached tokens of the sequence that produces output first.
+	if resp.outputTokens == 0 {
+		resp.cachedTokens = t.cached // vLLM reports the cached tokens of the sequence that produces output first.
 	}
-	if a.stream {
-		dialects[a.api].add(a, t, text)
-		a.w.(http.Flusher).Flush()
+	if resp.stream {
+		dialects[resp.api].add(resp, t, text)
+		resp.w.(http.Flusher).Flush()
 	}
-	a.outputTokens += t.count
-	a.texts[t.sequence] += text
+	resp.outputTokens += t.count
+	resp.texts[t.sequence] += text
 }
 
-func (a *answer) end() {
-	if a.stream {
-		dialects[a.api].end(a)
-		a.w.(http.Flusher).Flush()
+func (resp *engineResponse) end() {
+	if resp.stream {
+		dialects[resp.api].end(resp)
+		resp.w.(http.Flusher).Flush()
 		return
 	}
-	members := dialects[a.api].whole(a)
-	if a.handsOver {
-		members += handOver
+	fields := dialects[resp.api].whole(resp)
+	if resp.handsOver {
+		fields += handOver
 	}
-	a.w.Header().Set("Content-Type", "application/json")
-	a.w.Header().Set("Content-Length", strconv.Itoa(len(members)+len("{}")))
-	fmt.Fprint(a.w, "{", members, "}")
+	resp.w.Header().Set("Content-Type", "application/json")
+	resp.w.Header().Set("Content-Length", strconv.Itoa(len(fields)+len("{}")))
+	fmt.Fprint(resp.w, "{", fields, "}")
 }
 
 // fail reports an engine error that occurs before the first token. Depending on the defect, it sends an error status,
 // or opens the stream and then fails it.
-func (a *answer) fail(d defect) {
+func (resp *engineResponse) fail(d defect) {
 	details := `"error":{"code":"server_error","type":"server_error","message":"The engine has failed."}`
 	if d.Status != http.StatusInternalServerError {
 		details = fmt.Sprintf(`"error":{"code":%d,"type":"BadRequestError","message":"The engine has failed."}`, d.Status)
 	}
-	if d.ClosesResponses && a.stream && a.api == responsesAPI {
-		a.begin()
+	if d.ClosesResponses && resp.stream && resp.api == responsesAPI {
+		resp.begin()
 		panic(http.ErrAbortHandler)
 	}
-	if !d.InEvent || !a.stream || a.api == ollamaAPI {
-		refuse(a.w, d.Status, "The engine has failed.")
+	if !d.InEvent || !resp.stream || resp.api == ollamaAPI {
+		refuse(resp.w, d.Status, "The engine has failed.")
 		return
 	}
-	a.begin()
-	switch a.api {
+	resp.begin()
+	switch resp.api {
 	case responsesAPI:
-		a.event("response.failed", `,"response":{`+responseHead+a.modelMember()+`,"status":"failed","output":[],`+details+`}`)
+		resp.event("response.failed", `,"response":{`+responseHead+resp.modelField()+`,"status":"failed","output":[],`+details+`}`)
 	case messagesAPI:
-		a.event("error", ","+details)
+		resp.event("error", ","+details)
 	default:
-		a.data(details)
+		resp.data(details)
 	}
 }
 
-func (a *answer) modelMember() string { return `"model":"` + a.model + `"` }
+func (resp *engineResponse) modelField() string { return `"model":"` + resp.model + `"` }
 
-func (a *answer) data(members string) { fmt.Fprint(a.w, "data: {", members, "}\n\n") }
+func (resp *engineResponse) data(fields string) { fmt.Fprint(resp.w, "data: {", fields, "}\n\n") }
 
 // event writes a named server-sent event. further contains additional JSON fields, each preceded by a comma.
-func (a *answer) event(name, further string) {
-	if a.api == responsesAPI {
-		further += fmt.Sprint(`,"sequence_number":`, a.events)
+func (resp *engineResponse) event(name, further string) {
+	if resp.api == responsesAPI {
+		further += fmt.Sprint(`,"sequence_number":`, resp.events)
 	}
-	a.events++
-	fmt.Fprintf(a.w, "event: %[1]s\ndata: {\"type\":%[1]q%s}\n\n", name, further)
+	resp.events++
+	fmt.Fprintf(resp.w, "event: %[1]s\ndata: {\"type\":%[1]q%s}\n\n", name, further)
 }
 
 // choicesDialect is the format of the Chat Completions and Completions APIs.
 type choicesDialect struct{ isChat bool }
 
-func (choicesDialect) begin(*answer) {}
+func (choicesDialect) begin(*engineResponse) {}
 
-func (d choicesDialect) add(a *answer, t tokens, text string) {
-	if d.isChat && a.texts[t.sequence] == "" {
+func (d choicesDialect) add(resp *engineResponse, t tokens, text string) {
+	if d.isChat && resp.texts[t.sequence] == "" {
 		role := fmt.Sprintf(`{"index":%d,"delta":{"role":"assistant","content":""},"finish_reason":null}`, t.sequence)
-		a.data(d.members(a, role) + d.usageSoFar(a, 0, d.cacheDetails(a)))
+		resp.data(d.fields(resp, role) + d.usageSoFar(resp, 0, d.cacheDetails(resp)))
 	}
-	members := d.members(a, d.choice(a, t.sequence, text, t.last)) + d.usageSoFar(a, len(a.texts[t.sequence])+t.count, "")
-	if t.last && !a.includeUsage {
-		members += fingerprint
+	fields := d.fields(resp, d.choice(resp, t.sequence, text, t.last)) + d.usageSoFar(resp, len(resp.texts[t.sequence])+t.count, "")
+	if t.last && !resp.includeUsage {
+		fields += fingerprint
 	}
-	a.data(members)
+	resp.data(fields)
 }
 
-func (d choicesDialect) end(a *answer) {
-	if a.includeUsage {
-		a.data(d.members(a, "") + d.usage(a) + fingerprint)
+func (d choicesDialect) end(resp *engineResponse) {
+	if resp.includeUsage {
+		resp.data(d.fields(resp, "") + d.usage(resp) + fingerprint)
 	}
-	fmt.Fprint(a.w, "data: [DONE]\n\n")
+	fmt.Fprint(resp.w, "data: [DONE]\n\n")
 }
 
-func (d choicesDialect) whole(a *answer) string {
+func (d choicesDialect) whole(resp *engineResponse) string {
 	var choices []string
-	for sequence, text := range a.texts {
-		choices = append(choices, d.choice(a, sequence, text, true))
+	for sequence, text := range resp.texts {
+		choices = append(choices, d.choice(resp, sequence, text, true))
 	}
-	return d.members(a, strings.Join(choices, ",")) + d.usage(a) + fingerprint
+	return d.fields(resp, strings.Join(choices, ",")) + d.usage(resp) + fingerprint
 }
 
-func (d choicesDialect) members(a *answer, choices string) string {
+func (d choicesDialect) fields(resp *engineResponse, choices string) string {
 	kind := "text_completion"
 	switch {
-	case d.isChat && a.stream:
+	case d.isChat && resp.stream:
 		kind = "chat.completion.chunk"
 	case d.isChat:
 		kind = "chat.completion"
 	}
-	return `"id":"cmpl-1","object":"` + kind + `","created":1,` + a.modelMember() + `,"choices":[` + choices + `]`
+	return `"id":"cmpl-1","object":"` + kind + `","created":1,` + resp.modelField() + `,"choices":[` + choices + `]`
 }
 
-func (d choicesDialect) choice(a *answer, index int, text string, last bool) string {
+func (d choicesDialect) choice(resp *engineResponse, index int, text string, last bool) string {
 	content, reason := `"text":"`+text+`"`, "null"
 	switch {
-	case d.isChat && a.stream:
+	case d.isChat && resp.stream:
 		content = `"delta":{"content":"` + text + `"}`
 	case d.isChat:
 		content = `"message":{"role":"assistant","content":"` + text + `"}`
@@ -216,31 +216,31 @@ func (d choicesDialect) choice(a *answer, index int, text string, last bool) str
 	if last {
 		reason = `"stop"`
 	}
-	return fmt.Sprintf(`{"index":%d,%s,"logprobs":%s,"finish_reason":%s}`, index, content, a.logprobs, reason)
+	return fmt.Sprintf(`{"index":%d,%s,"logprobs":%s,"finish_reason":%s}`, index, content, resp.logprobs, reason)
 }
 
-func (choicesDialect) cacheDetails(a *answer) string {
-	if !a.reportsCache {
+func (choicesDialect) cacheDetails(resp *engineResponse) string {
+	if !resp.reportsCache {
 		return ""
 	}
-	return fmt.Sprintf(`,"prompt_tokens_details":{"cached_tokens":%d}`, a.cachedTokens)
+	return fmt.Sprintf(`,"prompt_tokens_details":{"cached_tokens":%d}`, resp.cachedTokens)
 }
 
-func (d choicesDialect) usage(a *answer) string {
-	return d.usageWith(a, a.outputTokens, d.cacheDetails(a))
+func (d choicesDialect) usage(resp *engineResponse) string {
+	return d.usageWith(resp, resp.outputTokens, d.cacheDetails(resp))
 }
 
 // usageSoFar returns the running usage of one choice, or "" if the request did not ask for it. Only the first event of
 // a chat includes the details about cached tokens.
-func (d choicesDialect) usageSoFar(a *answer, output int, details string) string {
-	if !a.runningUsage {
+func (d choicesDialect) usageSoFar(resp *engineResponse, output int, details string) string {
+	if !resp.runningUsage {
 		return ""
 	}
-	return d.usageWith(a, output, details)
+	return d.usageWith(resp, output, details)
 }
 
-func (choicesDialect) usageWith(a *answer, output int, details string) string {
-	return fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d%s}`, a.promptTokens, output, a.promptTokens+output, details)
+func (choicesDialect) usageWith(resp *engineResponse, output int, details string) string {
+	return fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d%s}`, resp.promptTokens, output, resp.promptTokens+output, details)
 }
 
 // responsesDialect is the format of OpenAI's Responses API. vLLM opens a Responses stream even while its engine is
@@ -252,27 +252,27 @@ const (
 	textPlace    = `,"item_id":"msg_1","output_index":0,"content_index":0`
 )
 
-func (responsesDialect) begin(a *answer) {
+func (responsesDialect) begin(resp *engineResponse) {
 	for _, name := range []string{"response.created", "response.in_progress"} {
-		a.event(name, `,"response":{`+responseHead+a.modelMember()+`,"status":"in_progress","output":[],"usage":null}`)
+		resp.event(name, `,"response":{`+responseHead+resp.modelField()+`,"status":"in_progress","output":[],"usage":null}`)
 	}
 }
 
-func (d responsesDialect) add(a *answer, _ tokens, text string) {
-	if a.outputTokens == 0 {
-		a.event("response.output_item.added", `,"output_index":0,"item":`+d.item(""))
+func (d responsesDialect) add(resp *engineResponse, _ tokens, text string) {
+	if resp.outputTokens == 0 {
+		resp.event("response.output_item.added", `,"output_index":0,"item":`+d.item(""))
 	}
-	a.event("response.output_text.delta", textPlace+`,"delta":"`+text+`"`)
+	resp.event("response.output_text.delta", textPlace+`,"delta":"`+text+`"`)
 }
 
-func (d responsesDialect) end(a *answer) {
-	a.event("response.output_text.done", textPlace+`,"text":"`+a.texts[0]+`"`)
-	a.event("response.completed", `,"response":{`+d.whole(a)+`}`)
+func (d responsesDialect) end(resp *engineResponse) {
+	resp.event("response.output_text.done", textPlace+`,"text":"`+resp.texts[0]+`"`)
+	resp.event("response.completed", `,"response":{`+d.whole(resp)+`}`)
 }
 
-func (d responsesDialect) whole(a *answer) string {
+func (d responsesDialect) whole(resp *engineResponse) string {
 	return fmt.Sprintf(`%s,"status":"completed","output":[%s],"usage":{"input_tokens":%d,"output_tokens":%d,"total_tokens":%d}`,
-		responseHead+a.modelMember(), d.item(a.texts[0]), a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
+		responseHead+resp.modelField(), d.item(resp.texts[0]), resp.promptTokens, resp.outputTokens, resp.promptTokens+resp.outputTokens)
 }
 
 func (responsesDialect) item(text string) string {
@@ -284,47 +284,51 @@ type messagesDialect struct{}
 
 const messageHead = `"id":"msg_1","type":"message","role":"assistant",`
 
-func (messagesDialect) begin(*answer) {}
+func (messagesDialect) begin(*engineResponse) {}
 
-func (d messagesDialect) add(a *answer, _ tokens, text string) {
-	if a.outputTokens == 0 {
-		a.event("message_start", `,"message":{`+messageHead+a.modelMember()+`,"content":[],"stop_reason":null`+d.usage(a)+`}`)
-		a.event("content_block_start", `,"index":0,"content_block":{"type":"text","text":""}`)
+func (d messagesDialect) add(resp *engineResponse, _ tokens, text string) {
+	if resp.outputTokens == 0 {
+		resp.event("message_start", `,"message":{`+messageHead+resp.modelField()+`,"content":[],"stop_reason":null`+d.usage(resp)+`}`)
+		resp.event("content_block_start", `,"index":0,"content_block":{"type":"text","text":""}`)
 	}
-	a.event("content_block_delta", `,"index":0,"delta":{"type":"text_delta","text":"`+text+`"}`)
+	resp.event("content_block_delta", `,"index":0,"delta":{"type":"text_delta","text":"`+text+`"}`)
 }
 
-func (d messagesDialect) end(a *answer) {
-	a.event("content_block_stop", `,"index":0`)
-	a.event("message_delta", `,"delta":{"stop_reason":"end_turn"}`+d.usage(a))
-	a.event("message_stop", "")
+func (d messagesDialect) end(resp *engineResponse) {
+	resp.event("content_block_stop", `,"index":0`)
+	resp.event("message_delta", `,"delta":{"stop_reason":"end_turn"}`+d.usage(resp))
+	resp.event("message_stop", "")
 }
 
-func (d messagesDialect) whole(a *answer) string {
-	return messageHead + a.modelMember() + `,"content":[{"type":"text","text":"` + a.texts[0] + `"}],"stop_reason":"end_turn"` + d.usage(a)
+func (d messagesDialect) whole(resp *engineResponse) string {
+	return messageHead + resp.modelField() + `,"content":[{"type":"text","text":"` + resp.texts[0] + `"}],"stop_reason":"end_turn"` + d.usage(resp)
 }
 
-func (messagesDialect) usage(a *answer) string {
-	return fmt.Sprintf(`,"usage":{"input_tokens":%d,"output_tokens":%d}`, a.promptTokens, a.outputTokens)
+func (messagesDialect) usage(resp *engineResponse) string {
+	return fmt.Sprintf(`,"usage":{"input_tokens":%d,"output_tokens":%d}`, resp.promptTokens, resp.outputTokens)
 }
 
 // ollamaDialect is the format of Ollama's chat API.
 type ollamaDialect struct{}
 
-func (ollamaDialect) begin(*answer) {}
+func (ollamaDialect) begin(*engineResponse) {}
 
-func (d ollamaDialect) add(a *answer, _ tokens, text string) {
-	fmt.Fprint(a.w, "{", d.message(a, text), `,"done":false}`, "\n")
+func (d ollamaDialect) add(resp *engineResponse, _ tokens, text string) {
+	fmt.Fprint(resp.w, "{", d.message(resp, text), `,"done":false}`, "\n")
 }
 
-func (d ollamaDialect) end(a *answer) { fmt.Fprint(a.w, "{", d.message(a, ""), d.done(a), "}\n") }
-
-func (d ollamaDialect) whole(a *answer) string { return d.message(a, a.texts[0]) + d.done(a) }
-
-func (ollamaDialect) message(a *answer, text string) string {
-	return a.modelMember() + `,"created_at":"2000-01-01T00:00:00Z","message":{"role":"assistant","content":"` + text + `"}`
+func (d ollamaDialect) end(resp *engineResponse) {
+	fmt.Fprint(resp.w, "{", d.message(resp, ""), d.done(resp), "}\n")
 }
 
-func (ollamaDialect) done(a *answer) string {
-	return fmt.Sprintf(`,"done":true,"done_reason":"stop","prompt_eval_count":%d,"eval_count":%d`, a.promptTokens, a.outputTokens)
+func (d ollamaDialect) whole(resp *engineResponse) string {
+	return d.message(resp, resp.texts[0]) + d.done(resp)
+}
+
+func (ollamaDialect) message(resp *engineResponse, text string) string {
+	return resp.modelField() + `,"created_at":"2000-01-01T00:00:00Z","message":{"role":"assistant","content":"` + text + `"}`
+}
+
+func (ollamaDialect) done(resp *engineResponse) string {
+	return fmt.Sprintf(`,"done":true,"done_reason":"stop","prompt_eval_count":%d,"eval_count":%d`, resp.promptTokens, resp.outputTokens)
 }

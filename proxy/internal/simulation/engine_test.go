@@ -38,7 +38,7 @@ type engine struct {
 	// readInPass is the number of prompt tokens that the current pass processes.
 	readInPass int
 
-	answers, readTokens, generatedTokens int
+	responses, readTokens, generatedTokens int
 	// shown contains the values that the metrics report. Like vLLM's gauges, they change only at the end of a pass,
 	// when nextShown replaces them.
 	shown, nextShown gauges
@@ -85,10 +85,10 @@ type tokens struct {
 	last                    bool
 }
 
-func (s *sequence) isFinished() bool { return s.generated == s.answerTokens }
+func (s *sequence) isFinished() bool { return s.generated == s.outputTokens }
 
 // kvCacheTokens returns how many tokens of the KV cache the sequence occupies while it runs.
-func (s *sequence) room() int { return s.tokens() + s.answerTokens }
+func (s *sequence) kvCacheTokens() int { return s.tokens() + s.outputTokens }
 
 func (j *job) isFinished() bool {
 	return !slices.ContainsFunc(j.sequences, func(s *sequence) bool { return !s.isFinished() })
@@ -138,7 +138,7 @@ func (e *engine) beginPass() (read int) {
 	budget := max(1, e.Faster) * promptBudget
 	for s := range e.unfinished {
 		if !s.isAdmitted {
-			cacheIsFull := e.CacheTokens > 0 && g.cacheTokens+s.room() > e.CacheTokens
+			cacheIsFull := e.CacheTokens > 0 && g.cacheTokens+s.kvCacheTokens() > e.CacheTokens
 			if g.waiting > 0 || g.running == e.Slots || read == budget || cacheIsFull {
 				g.waiting++
 				continue
@@ -149,7 +149,7 @@ func (e *engine) beginPass() (read int) {
 		n := min(s.unread, budget-read)
 		s.unread, read = s.unread-n, read+n
 		g.running++
-		g.cacheTokens += s.room()
+		g.cacheTokens += s.kvCacheTokens()
 	}
 	e.nextShown = g
 	return read
@@ -191,7 +191,7 @@ func (e *engine) endPass(now time.Duration) {
 			// takes over the slot at once.
 			if s.isFinished() && (e.PromptsTakeTime || e.shown.waiting == 0) {
 				e.shown.running--
-				e.shown.cacheTokens -= s.room()
+				e.shown.cacheTokens -= s.kvCacheTokens()
 			}
 			if r := j.request; r != nil && r.firstToken == 0 {
 				r.firstToken = now

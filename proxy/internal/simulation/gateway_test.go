@@ -152,9 +152,9 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 	}
 	*testhooks.Of(&options) = testhooks.Settings{
 		LacksRules: s.WithoutRules,
-		Seed:       random.Seed(w.order.placeOf(planeName(pod))),
+		Seed:       random.Seed(w.order.positionOf(planeName(pod))),
 		BeforePick: func(r *http.Request, slotsAt uint64) {
-			w.order.pass(w.order.placeOf(r.Header.Get(numberHeader), r.ContentLength, slotsAt))
+			w.order.pass(w.order.positionOf(r.Header.Get(numberHeader), r.ContentLength, slotsAt))
 		},
 	}
 	if s.HasAuditLog {
@@ -193,7 +193,7 @@ const usedSlotsMetric = "gangway_proxy_queue_used_slots"
 // step would take up most of a run's time.
 type slotMetrics struct{ *prometheus.Registry }
 
-func (r slotMetrics) MustRegister(collectors ...prometheus.Collector) {
+func (m slotMetrics) MustRegister(collectors ...prometheus.Collector) {
 	for _, c := range collectors {
 		descriptions := make(chan *prometheus.Desc)
 		go func() {
@@ -202,16 +202,16 @@ func (r slotMetrics) MustRegister(collectors ...prometheus.Collector) {
 		}()
 		for d := range descriptions {
 			if strings.Contains(d.String(), `"`+usedSlotsMetric+`"`) {
-				r.Registry.MustRegister(c)
+				m.Registry.MustRegister(c)
 			}
 		}
 	}
 }
 
 // usedSlots returns how many slots the proxy Pod counts as used, by team.
-func (r slotMetrics) usedSlots() map[string]int {
+func (m slotMetrics) usedSlots() map[string]int {
 	used := map[string]int{}
-	for _, family := range must(r.Gather()) {
+	for _, family := range must(m.Gather()) {
 		if family.GetName() != usedSlotsMetric {
 			continue
 		}

@@ -22,7 +22,7 @@ func (r *request) noteEngine(e *engine, now time.Duration) {
 
 // mayHaveIsolatedList reports whether the quarantine may be restricting a prompt list to two engines. It stays true
 // until the list's waiting parts have had time to reach their engines.
-func (d *deployment) mayHaveListOnTrial(now time.Duration) bool {
+func (d *deployment) mayHaveIsolatedList(now time.Duration) bool {
 	return len(d.engines) > 2 && slices.ContainsFunc(d.requests, func(r *request) bool {
 		return r.sequences() > 1 && len(r.engines) >= 2 && now <= r.spread+requestquarantine.IsolationTime+2*step
 	})
@@ -30,9 +30,9 @@ func (d *deployment) mayHaveListOnTrial(now time.Duration) bool {
 
 // outsideIsolation wraps a check so that it is skipped while a prompt list may be isolated. It is needed by the
 // invariants that assume that each used slot is a sequence on an engine.
-func outsideTrials(check func(moment) error) func(moment) error {
+func outsideIsolation(check func(moment) error) func(moment) error {
 	return func(m moment) error {
-		if slotsOfListOnTrial.Applies(m.mayHaveListOnTrial(m.now)) {
+		if slotsOfIsolatedList.Applies(m.mayHaveIsolatedList(m.now)) {
 			return nil
 		}
 		return check(m)

@@ -49,8 +49,8 @@ type jobExpectation func(t *testing.T, with, without jobFigures)
 type jobFigures struct {
 	// waits contains the sorted times to first token, by client. responses counts the successful calls, and tokens
 	// counts their output.
-	waits           map[string][]time.Duration
-	answers, tokens map[string]int
+	waits             map[string][]time.Duration
+	responses, tokens map[string]int
 	// asked is the approximate number of prompt tokens in the successful calls.
 	asked int
 	// read counts the prompt tokens that were not in a prefix cache, and generated counts the output tokens.
@@ -68,7 +68,7 @@ func (f jobFigures) String() string {
 	var figures []string
 	for _, client := range slices.Sorted(maps.Keys(f.waits)) {
 		figures = append(figures, fmt.Sprintf("%s waits %.1f s (95%%: %.1f s) and gets %d answers",
-			client, f.median(client).Seconds(), percentile95(f.waits[client]).Seconds(), f.answers[client]))
+			client, f.median(client).Seconds(), percentile95(f.waits[client]).Seconds(), f.responses[client]))
 	}
 	return strings.Join(figures, ", ")
 }
@@ -98,7 +98,7 @@ func longestMedian(without time.Duration) time.Duration {
 	return max(time.Duration(maxMedianCost*float64(without)), without+maxMedianDelay)
 }
 
-func nobodyWaitsLonger(t *testing.T, with, without jobFigures) {
+func noClientWaitsLonger(t *testing.T, with, without jobFigures) {
 	for client := range without.waits {
 		if most := longestMedian(without.median(client)); with.median(client) > most {
 			t.Errorf("want %s to wait at most %v in the median", client, most)
@@ -117,7 +117,7 @@ func burstIsSoonRead(t *testing.T, with, without jobFigures) {
 
 func jobGetsAtLeast(share float64) jobExpectation {
 	return func(t *testing.T, with, _ jobFigures) {
-		if float64(with.answers["job"]) < share*float64(with.answers["job"]+with.answers["other"]) {
+		if float64(with.responses["job"]) < share*float64(with.responses["job"]+with.responses["other"]) {
 			t.Errorf("want the job to get at least %g of the answers", share)
 		}
 	}
@@ -185,7 +185,7 @@ var jobDays = []jobDay{
 	{
 		name: "a job and a chat behind one key", until: 200 * time.Second, isMain: true,
 		model:  func() *model { return onVLLM(1, 64, named("job", shortChats(1, 50)), classification(40, 0, 0)) },
-		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+		expect: []jobExpectation{noClientWaitsLonger, enginesStayBusy},
 	},
 	{
 		name: "a burst on a fast engine that has been idle", from: -step, until: step, drain: 10 * time.Second, isMain: true,
@@ -290,17 +290,17 @@ var jobDays = []jobDay{
 	{
 		name:   "a job alone",
 		model:  func() *model { return onVLLM(1, 64, classification(12, 0, 0)) },
-		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+		expect: []jobExpectation{noClientWaitsLonger, enginesStayBusy},
 	},
 	{
 		name: "a flood alone", from: time.Minute, until: 200 * time.Second, drain: 70 * time.Second,
 		model:  func() *model { return onVLLM(1, 64, classification(100, 0, 0)) },
-		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+		expect: []jobExpectation{noClientWaitsLonger, enginesStayBusy},
 	},
 	{
 		name: "a job with long answers alone", until: 200 * time.Second,
 		model:  func() *model { return onVLLM(1, 64, summaries(100, 2000, 80)) },
-		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+		expect: []jobExpectation{noClientWaitsLonger, enginesStayBusy},
 	},
 	{
 		name: "a burst after light traffic", from: 20*time.Second - step, until: 20*time.Second + step, drain: 10 * time.Second,
@@ -332,7 +332,7 @@ func (d jobDay) run(t *testing.T, seed uint64, hasQueue bool) jobFigures {
 	from, until := cmp.Or(d.from, 20*time.Second), cmp.Or(d.until, 100*time.Second)
 	m := d.model()
 	m.Team, m.NoQueue = "a", !hasQueue
-	f := jobFigures{waits: map[string][]time.Duration{}, answers: map[string]int{}, tokens: map[string]int{}}
+	f := jobFigures{waits: map[string][]time.Duration{}, responses: map[string]int{}, tokens: map[string]int{}}
 	countTokens := func(w *world, sign int) {
 		w.locked(func() {
 			for _, e := range w.deployments[0].engines {
@@ -362,7 +362,7 @@ func (d jobDay) run(t *testing.T, seed uint64, hasQueue bool) jobFigures {
 			f.waits[c.Name] = append(f.waits[c.Name], cmp.Or(c.last.firstToken, c.ended)-c.began)
 		}
 		if c.succeeded() && from <= c.ended {
-			f.answers[c.Name]++
+			f.responses[c.Name]++
 			f.tokens[c.Name] += c.allTokens()
 			f.asked += (c.turn + 1) * c.PromptBytes / bytesPerToken
 		}

@@ -123,7 +123,7 @@ func (r *record) useEachServer(t *testing.T, d *deployment, plane int) {
 // sendRound sends several calls at once with the named client's API key, and returns them when they have ended.
 func (r *record) sendRound(t *testing.T, name string, to *deployment, plane, calls int) (round []*call) {
 	w := r.world
-	c := &client{Name: name, Planes: []int{plane}, Tokens: 2, Parser: strictParser, Timeout: 5 * time.Second, Way: to.ownWay()}
+	c := &client{Name: name, Planes: []int{plane}, Tokens: 2, Parser: strictParser, Timeout: 5 * time.Second, Target: to.ownTarget()}
 	sender := &caller{client: c, deployment: w.deployments[0], random: life{seed: uint64(len(w.requests))}.random("afterwards")}
 	for range calls {
 		next := sender.newCall(w.now)
@@ -138,14 +138,14 @@ func (r *record) sendRound(t *testing.T, name string, to *deployment, plane, cal
 	return round
 }
 
-func (j *judge) allIsAsBefore() {
-	for _, detail := range j.leftovers {
-		j.violate(violation{kind: "a counter is not free", detail: detail}, nil)
+func (ck *checker) allIsAsBefore() {
+	for _, detail := range ck.leftovers {
+		ck.violate(violation{kind: "a counter is not free", detail: detail}, nil)
 	}
-	for _, detail := range j.unused {
-		j.violate(violation{kind: "a server that works gets no requests", detail: detail}, nil)
+	for _, detail := range ck.unused {
+		ck.violate(violation{kind: "a server that works gets no requests", detail: detail}, nil)
 	}
-	if r := j.overLimit; r != nil {
-		j.violate(violation{kind: "a client without open requests is at its limit", detail: r.result.detail}, r)
+	if r := ck.overLimit; r != nil {
+		ck.violate(violation{kind: "a client without open requests is at its limit", detail: r.result.detail}, r)
 	}
 }

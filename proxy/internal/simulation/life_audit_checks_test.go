@@ -37,8 +37,8 @@ func (r *record) auditedRequests(yield func(*request) bool) {
 
 func (r *record) mayDrop() bool { return r.AuditOnFailure == auditlog.Drop }
 
-func (r *record) auditRecordOf(try *request) *exportedRecord {
-	return r.world.audit.recordWithID(strconv.Itoa(try.number))
+func (r *record) auditRecordOf(attempt *request) *exportedRecord {
+	return r.world.audit.recordWithID(strconv.Itoa(attempt.number))
 }
 
 func (r *record) isAudited(backend string) bool {
@@ -47,29 +47,29 @@ func (r *record) isAudited(backend string) bool {
 	return !slices.Contains(strings.Split(r.AuditExcludes, ","), name)
 }
 
-func (r *record) asksOnlyForAuditedModels(try *request) bool {
-	return try.deployment.IsNeighbor || !slices.ContainsFunc(r.modelsAt(try.way()), func(m *model) bool { return !r.isAudited(m.backendName()) })
+func (r *record) asksOnlyForAuditedModels(attempt *request) bool {
+	return attempt.deployment.IsNeighbor || !slices.ContainsFunc(r.modelsAt(attempt.target()), func(m *model) bool { return !r.isAudited(m.backendName()) })
 }
 
 // involvesAuditedBackend reports whether a request was routed to, or has reached, a backend that is not excluded from
 // the audit log.
-func (r *record) involvesAuditedBackend(try *request) bool {
+func (r *record) involvesAuditedBackend(attempt *request) bool {
 	// If an alias has both audited and excluded models, only the access log shows which of them was chosen.
-	return r.asksOnlyForAuditedModels(try) || r.isServed(try) ||
-		slices.ContainsFunc(r.modelsTriedBy(try), func(m *model) bool { return r.isAudited(m.backendName()) })
+	return r.asksOnlyForAuditedModels(attempt) || r.isServed(attempt) ||
+		slices.ContainsFunc(r.modelsTriedBy(attempt), func(m *model) bool { return r.isAudited(m.backendName()) })
 }
 
 // isServed reports whether the guarantee of auditLogOnFailure: Reject covers a request. It does if an audited backend
 // received the request, or if the request was first routed to an audited backend and an excluded fallback received it.
-func (r *record) isServed(try *request) bool {
-	if try.receipts == nil {
+func (r *record) isServed(attempt *request) bool {
+	if attempt.receipts == nil {
 		return false
 	}
 	isAudited := func(got receipt) bool { return r.isAudited(got.backend) }
-	if slices.ContainsFunc(try.receipts, isAudited) || r.asksOnlyForAuditedModels(try) {
+	if slices.ContainsFunc(attempt.receipts, isAudited) || r.asksOnlyForAuditedModels(attempt) {
 		return true
 	}
-	return slices.ContainsFunc(r.world.log.lines[try.number], func(line accesslog.Record) bool {
+	return slices.ContainsFunc(r.world.log.lines[attempt.number], func(line accesslog.Record) bool {
 		firstChoice, _, _ := strings.Cut(cmp.Or(line.Fallback, line.Cluster), ": ")
 		return r.isAudited(firstChoice)
 	})
@@ -77,9 +77,9 @@ func (r *record) isServed(try *request) bool {
 
 // inProxy returns the period during which a proxy Pod handled a request. The period can continue after the client has
 // disconnected.
-func (r *record) inProxy(try *request) period {
-	p := period{From: try.sent, Until: try.sent + step}
-	for _, line := range r.world.log.lines[try.number] {
+func (r *record) inProxy(attempt *request) period {
+	p := period{From: attempt.sent, Until: attempt.sent + step}
+	for _, line := range r.world.log.lines[attempt.number] {
 		p.Until += time.Duration(line.Duration * float64(time.Second))
 	}
 	return p
@@ -107,9 +107,9 @@ func (r *record) bufferUse(pod int, at time.Duration, openSize int, selected fun
 }
 
 // releaseOf returns when the audit record of a finished request no longer needed space in the buffer.
-func (r *record) releaseOf(try *request) time.Duration {
-	record := r.auditRecordOf(try)
-	if record.confirmed == never && r.stoppedDuringFailure(try.pod) {
+func (r *record) releaseOf(attempt *request) time.Duration {
+	record := r.auditRecordOf(attempt)
+	if record.confirmed == never && r.stoppedDuringFailure(attempt.pod) {
 		return never
 	}
 	return min(record.confirmed, record.lastSent)
@@ -117,13 +117,13 @@ func (r *record) releaseOf(try *request) time.Duration {
 
 // teamFillsBuffer reports whether a request's own team needed more than half of the audit buffer while the request was
 // open. The usage of other teams is never an excuse.
-func (r *record) teamFillsBuffer(try *request) bool {
-	open := r.inProxy(try)
+func (r *record) teamFillsBuffer(attempt *request) bool {
+	open := r.inProxy(attempt)
 	for at := open.From; at <= open.Until; at += step {
-		use := r.bufferUse(try.pod, at, openRecordSize, func(other *request) bool {
+		use := r.bufferUse(attempt.pod, at, openRecordSize, func(other *request) bool {
 			// A request takes no space in the audit buffer while it waits in a queue. With Drop, a served request may
 			// have no record.
-			return other == try || other.deployment.Team == try.deployment.Team && r.isServed(other) && other.receipts[0].at <= at+step
+			return other == attempt || other.deployment.Team == attempt.deployment.Team && r.isServed(other) && other.receipts[0].at <= at+step
 		})
 		if use > r.AuditBufferSize/2 {
 			return true
@@ -134,9 +134,9 @@ func (r *record) teamFillsBuffer(try *request) bool {
 
 // unservedFillBuffer reports whether the requests that were not served were short of audit buffer space when the given
 // request ended. They share a sixteenth of the buffer, and their prompts may use half of that.
-func (r *record) unservedFillBuffer(try *request) bool {
-	end := r.inProxy(try).Until
-	use := r.bufferUse(try.pod, end, openRecordSize/4, func(other *request) bool {
+func (r *record) unservedFillBuffer(attempt *request) bool {
+	end := r.inProxy(attempt).Until
+	use := r.bufferUse(attempt.pod, end, openRecordSize/4, func(other *request) bool {
 		return !r.isServed(other) && r.inProxy(other).Until <= end+step
 	})
 	return use > r.AuditBufferSize/40
@@ -149,8 +149,8 @@ func (r *record) stoppedDuringFailure(pod int) bool {
 
 // wasRejectedByAuditLog reports whether the audit log rejected a request. It reads the access log, because the client
 // may receive the error of an earlier attempt instead.
-func (r *record) wasRejectedByAuditLog(try *request) bool {
-	for _, line := range r.world.log.lines[try.number] {
+func (r *record) wasRejectedByAuditLog(attempt *request) bool {
+	for _, line := range r.world.log.lines[attempt.number] {
 		if strings.Contains(line.Error+line.Fallback, "audit log cannot record") {
 			return true
 		}
@@ -160,103 +160,103 @@ func (r *record) wasRejectedByAuditLog(try *request) bool {
 
 // wasRightlyRejected reports whether the audit log rejected a request for one of the reasons that auditLogOnFailure:
 // Reject allows.
-func (r *record) wasRightlyRejected(try *request) bool {
-	if !r.HasAuditLog || r.mayDrop() || !r.wasRejectedByAuditLog(try) {
+func (r *record) wasRightlyRejected(attempt *request) bool {
+	if !r.HasAuditLog || r.mayDrop() || !r.wasRejectedByAuditLog(attempt) {
 		return false
 	}
-	p, open := r.world.audit.pods[try.pod], r.inProxy(try)
+	p, open := r.world.audit.pods[attempt.pod], r.inProxy(attempt)
 	// A healthy endpoint confirms the first export at once, and requests must wait for that confirmation instead of
 	// being rejected.
-	hasNeverWorked := p.firstConfirmed > p.started+step && try.sent <= p.firstConfirmed
-	return hasNeverWorked || slices.ContainsFunc(p.lockouts, open.overlaps) || r.teamFillsBuffer(try)
+	hasNeverWorked := p.firstConfirmed > p.started+step && attempt.sent <= p.firstConfirmed
+	return hasNeverWorked || slices.ContainsFunc(p.lockouts, open.overlaps) || r.teamFillsBuffer(attempt)
 }
 
 // waitedForFirstExport reports whether a request had to wait because it arrived at a new proxy Pod whose first audit
 // export had no result yet.
-func (r *record) waitedForFirstExport(try *request) bool {
+func (r *record) waitedForFirstExport(attempt *request) bool {
 	if !r.HasAuditLog || r.mayDrop() {
 		return false
 	}
-	p := r.world.audit.pods[try.pod]
-	return try.sent+step < min(p.firstConfirmed, p.started+firstExportWait)
+	p := r.world.audit.pods[attempt.pod]
+	return attempt.sent+step < min(p.firstConfirmed, p.started+firstExportWait)
 }
 
 // lostAttemptToAuditLog reports whether the audit log had to reject one of a call's attempts. The call then has fewer
 // retries left to survive other failures.
-func (r *record) lostATryToAuditLog(c *call) bool {
-	return r.hasAuditedTry(c, r.wasRightlyRejected)
+func (r *record) lostAttemptToAuditLog(c *call) bool {
+	return r.hasAuditedAttempt(c, r.wasRightlyRejected)
 }
 
 // wasDelayedByAuditLog reports whether the audit log had to reject or buffer one of a call's attempts.
 func (r *record) wasDelayedByAuditLog(c *call) bool {
-	return r.lostATryToAuditLog(c) || r.hasAuditedTry(c, r.waitedForFirstExport)
+	return r.lostAttemptToAuditLog(c) || r.hasAuditedAttempt(c, r.waitedForFirstExport)
 }
 
-func (r *record) hasAuditedTry(c *call, matches func(*request) bool) bool {
-	for try := range r.auditedRequests {
-		if try.call == c && matches(try) {
+func (r *record) hasAuditedAttempt(c *call, matches func(*request) bool) bool {
+	for attempt := range r.auditedRequests {
+		if attempt.call == c && matches(attempt) {
 			return true
 		}
 	}
 	return false
 }
 
-func (j *judge) auditLogRejectsOnlyWithReason() {
-	for r := range j.auditedRequests {
-		if j.wasRejectedByAuditLog(r) && !j.wasRightlyRejected(r) {
+func (ck *checker) auditLogRejectsOnlyWithReason() {
+	for r := range ck.auditedRequests {
+		if ck.wasRejectedByAuditLog(r) && !ck.wasRightlyRejected(r) {
 			detail := fmt.Sprintf("%v is rejected, although the endpoint does not refuse its proxy Pod and team %s does not fill the buffer", r, r.deployment.Team)
-			j.violate(violation{kind: "a request of team " + r.deployment.Team + " is rejected without a reason", detail: detail}, r)
+			ck.violate(violation{kind: "a request of team " + r.deployment.Team + " is rejected without a reason", detail: detail}, r)
 		}
 	}
 }
 
-func (j *judge) nothingIsServedBeforeFirstExport() {
-	for r := range j.auditedRequests {
-		isEarly := slices.ContainsFunc(r.receipts, func(got receipt) bool { return got.isEarly && j.isAudited(got.backend) })
-		if isEarly && !j.mayDrop() {
-			j.violate(violation{kind: "a backend gets a request before the first export has succeeded", detail: r.String()}, r)
+func (ck *checker) nothingIsServedBeforeFirstExport() {
+	for r := range ck.auditedRequests {
+		isEarly := slices.ContainsFunc(r.receipts, func(got receipt) bool { return got.isEarly && ck.isAudited(got.backend) })
+		if isEarly && !ck.mayDrop() {
+			ck.violate(violation{kind: "a backend gets a request before the first export has succeeded", detail: r.String()}, r)
 		}
 	}
 }
 
-func (j *judge) auditBuffersAreFreed() {
-	for pod, counters := range j.auditCounters {
-		if counters.bufferBytes != 0 && !bufferOfStoppedPod.Applies(j.stoppedDuringFailure(pod)) {
-			j.violate(violation{kind: "the buffer is not empty at the end", detail: fmt.Sprintf("proxy Pod %d holds %v bytes", pod, counters.bufferBytes)}, nil)
+func (ck *checker) auditBuffersAreFreed() {
+	for pod, counters := range ck.auditCounters {
+		if counters.bufferBytes != 0 && !bufferOfStoppedPod.Applies(ck.stoppedDuringFailure(pod)) {
+			ck.violate(violation{kind: "the buffer is not empty at the end", detail: fmt.Sprintf("proxy Pod %d holds %v bytes", pod, counters.bufferBytes)}, nil)
 		}
 	}
 }
 
-func (j *judge) credentialsStayWithTheirHost() {
-	if j.HasAuditLog && j.world.audit.wrongCredentials != nil {
-		j.violate(violation{kind: "a host does not get its own credential", detail: j.world.audit.wrongCredentials[0]}, nil)
+func (ck *checker) credentialsStayWithTheirHost() {
+	if ck.HasAuditLog && ck.world.audit.wrongCredentials != nil {
+		ck.violate(violation{kind: "a host does not get its own credential", detail: ck.world.audit.wrongCredentials[0]}, nil)
 	}
 }
 
-func (j *judge) eachRequestHasOneAuditRecord() {
+func (ck *checker) eachRequestHasOneAuditRecord() {
 	lost := map[int]int{}
-	for r := range j.auditedRequests {
-		record := j.auditRecordOf(r)
+	for r := range ck.auditedRequests {
+		record := ck.auditRecordOf(r)
 		// With Drop, a record that the endpoint has stored counts even if the endpoint never confirmed it.
-		isRecorded := record.confirmed != never || j.mayDrop() && record.stored != nil
-		isAudited, isServed := j.involvesAuditedBackend(r), j.isServed(r)
+		isRecorded := record.confirmed != never || ck.mayDrop() && record.stored != nil
+		isAudited, isServed := ck.involvesAuditedBackend(r), ck.isServed(r)
 		switch {
-		case isRecorded && !isAudited && r.result.outcome == answered && j.world.log.lines[r.number][0].Fallback == "":
-			j.violate(violation{kind: "a request to an excluded model is recorded", detail: r.String()}, r)
+		case isRecorded && !isAudited && r.result.outcome == completed && ck.world.log.lines[r.number][0].Fallback == "":
+			ck.violate(violation{kind: "a request to an excluded model is recorded", detail: r.String()}, r)
 		case isRecorded:
-			j.compareAuditRecord(r, record)
+			ck.compareAuditRecord(r, record)
 		// If a client disconnects before the proxy reads its request, the request has no line in the access log either.
-		case !isAudited, !isServed && j.world.log.lines[r.number] == nil:
+		case !isAudited, !isServed && ck.world.log.lines[r.number] == nil:
 		case isServed:
 			lost[r.pod]++
-			j.explainLostRecord(r, record)
-		case !j.mayLoseAnyRecord(r, record) && !unservedLacksRecord.Applies(j.unservedFillBuffer(r)):
-			j.violate(violation{kind: "a request that was not served has no record, although there was space", detail: r.String()}, r)
+			ck.explainLostRecord(r, record)
+		case !ck.mayLoseAnyRecord(r, record) && !unservedLacksRecord.Applies(ck.unservedFillBuffer(r)):
+			ck.violate(violation{kind: "a request that was not served has no record, although there was space", detail: r.String()}, r)
 		}
 	}
 	for pod, count := range lost {
-		if records := j.auditCounters[pod].records; count > records["dropped"]+records["refused"]+records["unsent"] {
-			j.violate(violation{kind: "lost records are not counted", detail: fmt.Sprintf("proxy Pod %d has lost %d, and counts %v", pod, count, records)}, nil)
+		if records := ck.auditCounters[pod].records; count > records["dropped"]+records["refused"]+records["unsent"] {
+			ck.violate(violation{kind: "lost records are not counted", detail: fmt.Sprintf("proxy Pod %d has lost %d, and counts %v", pod, count, records)}, nil)
 		}
 	}
 }
@@ -264,24 +264,24 @@ func (j *judge) eachRequestHasOneAuditRecord() {
 // mayLoseAnyRecord reports whether a proxy Pod's shutdown or a rejected export excuses a lost audit record. With
 // Reject, it never excuses a served request: the proxy Pod must wait for the endpoint until the drain timeout, which is
 // longer than any simulated failure.
-func (j *judge) mayLoseAnyRecord(r *request, record *exportedRecord) bool {
-	mayStop := j.mayDrop() || !j.isServed(r)
-	return mayStop && recordLostAtShutdown.Applies(j.stoppedDuringFailure(r.pod)) || j.mayDrop() && recordDroppedAsRefused.Applies(record.wasRefused)
+func (ck *checker) mayLoseAnyRecord(r *request, record *exportedRecord) bool {
+	mayStop := ck.mayDrop() || !ck.isServed(r)
+	return mayStop && recordLostAtShutdown.Applies(ck.stoppedDuringFailure(r.pod)) || ck.mayDrop() && recordDroppedAsRefused.Applies(record.wasRefused)
 }
 
-func (j *judge) explainLostRecord(r *request, record *exportedRecord) {
-	if j.mayLoseAnyRecord(r, record) || j.mayDrop() && recordDroppedForSpace.Applies(j.teamFillsBuffer(r)) {
+func (ck *checker) explainLostRecord(r *request, record *exportedRecord) {
+	if ck.mayLoseAnyRecord(r, record) || ck.mayDrop() && recordDroppedForSpace.Applies(ck.teamFillsBuffer(r)) {
 		return
 	}
 	detail := fmt.Sprintf("%v has reached %s, and its record was last sent at %v", r, r.receipts[0].backend, record.lastSent)
-	j.violate(violation{kind: "a served request has no confirmed record", detail: detail}, r)
+	ck.violate(violation{kind: "a served request has no confirmed record", detail: detail}, r)
 }
 
-func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
+func (ck *checker) compareAuditRecord(r *request, record *exportedRecord) {
 	span := record.stored[len(record.stored)-1]
 	expect := func(holds bool, kind string) {
 		if !holds {
-			j.violate(violation{kind: kind, detail: fmt.Sprintf("%v %s with %d tokens, and has the record %.3000v", r, r.result.outcome, r.receivedTokens, span)}, r)
+			ck.violate(violation{kind: kind, detail: fmt.Sprintf("%v %s with %d tokens, and has the record %.3000v", r, r.result.outcome, r.receivedTokens, span)}, r)
 		}
 	}
 	isAnother := func(other otlptest.Span) bool { return !bytes.Equal(other.GetSpanId(), span.GetSpanId()) }
@@ -291,12 +291,12 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 	for _, got := range r.receipts {
 		expect(strings.Contains(span.Get("gangway.backends"), strconv.Quote(got.backend)), "the record omits a backend that has received the prompt")
 	}
-	if r.result.outcome == answered {
-		name, backend := r.answerer()
+	if r.result.outcome == completed {
+		name, backend := r.responder()
 		expect(span.Get("gangway.backend") == backend, "the record names another backend")
 		expect(r.lastEngine().isProvider || span.Get("gen_ai.response.model") == name, "the record names another responding model")
 	}
-	expect(!j.isServed(r) || span.Get("gen_ai.request.model") == r.way().name, "the record names another requested model")
+	expect(!ck.isServed(r) || span.Get("gen_ai.request.model") == r.target().name, "the record names another requested model")
 	if span.Get("gangway.audit.content_refused") != "" {
 		expect(contentIsRefused.Applies(record.isUnacceptable), "a record loses content that the endpoint can store")
 		return
@@ -305,14 +305,14 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 	const word = "why "
 	input := span.Get("gen_ai.input.messages")
 	hasPrompt := gjson.Valid(input) && strings.Count(input, word) == bytes.Count(r.body(), []byte(word))
-	if !j.isServed(r) {
-		expect(hasPrompt || j.mayLackPrompt(r), "the record of a request that was not served lacks its prompt, although there was space")
+	if !ck.isServed(r) {
+		expect(hasPrompt || ck.mayLackPrompt(r), "the record of a request that was not served lacks its prompt, although there was space")
 		return
 	}
 	expect(hasPrompt, "the record has another prompt")
 	// A client that disconnects or loses its connection may not have read everything that the proxy sent.
 	output := span.Get("gen_ai.output.messages")
-	tokens, hasReadAll := strings.Count(output, tokenText), r.result.outcome == answered || r.result.outcome == refused
+	tokens, hasReadAll := strings.Count(output, tokenText), r.result.outcome == completed || r.result.outcome == refused
 	expect(tokens == r.receivedTokens || tokens > r.receivedTokens && !hasReadAll, "the record has another response")
 	expect(!strings.Contains(output, "data: "), "the record has the raw events of a stream")
 }
@@ -320,7 +320,7 @@ func (j *judge) compareAuditRecord(r *request, record *exportedRecord) {
 // mayLackPrompt reports whether the audit record of a request that was not served may omit the prompt. Lack of space is
 // one excuse. The other is that authentication rejects a client that may not use a private model before the audit log
 // sees the prompt.
-func (j *judge) mayLackPrompt(r *request) bool {
-	line := j.world.log.lines[r.number][0]
-	return outsiderLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound) || unservedLacksPrompt.Applies(j.unservedFillBuffer(r))
+func (ck *checker) mayLackPrompt(r *request) bool {
+	line := ck.world.log.lines[r.number][0]
+	return outsiderLacksPrompt.Applies(r.Name == outsider && line.Status == http.StatusNotFound) || unservedLacksPrompt.Applies(ck.unservedFillBuffer(r))
 }

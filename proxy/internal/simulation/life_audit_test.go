@@ -117,7 +117,7 @@ func (s *setup) failAuditEndpoint(random *rand.Rand) {
 		{From: late, Until: late + pick(random, 4*time.Second, 20*time.Second, 50*time.Second)},
 	}
 	// A model that scales up from zero only after the rollout of a bad version has begun would have no old replicas.
-	mustStartEarly := s.Sleeps && s.Defect.Status != 0
+	mustStartEarly := s.ScalesFromZero && s.Defect.Status != 0
 	if oneIn(random, 2) || mustStartEarly {
 		periods = periods[1:]
 	}

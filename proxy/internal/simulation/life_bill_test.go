@@ -64,15 +64,15 @@ func (c *call) work() bill {
 	return bill{int64(input / c.choices()), int64(c.allTokens())}
 }
 
-func (j *judge) usageIsBilledExactly() {
-	for r := range j.requests {
-		lines := j.world.log.lines[r.number]
+func (ck *checker) usageIsBilledExactly() {
+	for r := range ck.requests {
+		lines := ck.world.log.lines[r.number]
 		if len(lines) != 1 {
-			j.violate(violation{kind: "a request is not in the access log once", detail: fmt.Sprintf("%v has %d lines", r, len(lines))}, r)
+			ck.violate(violation{kind: "a request is not in the access log once", detail: fmt.Sprintf("%v has %d lines", r, len(lines))}, r)
 			continue
 		}
-		if fault := j.faultOfBill(r, &lines[0]); fault != "" {
-			j.violate(violation{kind: fault, detail: fmt.Sprintf("%v asks for %+v, and engines have generated %d tokens", r, r.work(), r.generated())}, r)
+		if problem := ck.billingError(r, &lines[0]); problem != "" {
+			ck.violate(violation{kind: problem, detail: fmt.Sprintf("%v asks for %+v, and engines have generated %d tokens", r, r.work(), r.generated())}, r)
 		}
 	}
 }
@@ -82,7 +82,7 @@ func (j *judge) usageIsBilledExactly() {
 func (r *request) generated() (tokens int64) {
 	for _, j := range r.jobs {
 		for _, s := range j.sequences {
-			if isRelease := s.answerTokens == 1 && r.tokens > 1; !isRelease {
+			if isRelease := s.outputTokens == 1 && r.tokens > 1; !isRelease {
 				tokens += int64(s.generated)
 			}
 		}
@@ -92,14 +92,14 @@ func (r *request) generated() (tokens int64) {
 
 // billingError describes what is wrong with a request's token counts in the access log, or returns "" if they are
 // correct.
-func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
+func (ck *checker) billingError(r *request, line *accesslog.Record) string {
 	billed, work := bill{line.InputTokens, line.OutputTokens}, r.work()
-	isWhole := !billOfPartialAnswer.Applies(r.result.outcome != answered || len(r.result.flaws) > 0 || r.InBackground)
+	isWhole := !billOfPartialResponse.Applies(r.result.outcome != completed || len(r.result.flaws) > 0 || r.InBackground)
 	// An engine can generate a few more tokens before it notices that its client has disconnected.
 	isWhatEnginesDid := billed.input == work.input && billed.output <= r.generated() || billed == bill{} && r.generated() == 0
 	// vLLM's usage for a prompt list includes the cached tokens of only one prompt, so the cached tokens of the other
 	// prompts can only be estimated.
-	usageLacksCache := billOfListCache.Applies(r.Prompts > 1 && j.PricesCache)
+	usageLacksCache := billOfListCache.Applies(r.Prompts > 1 && ck.PricesCache)
 	switch {
 	case isWhole && (billed != work || line.Estimated && !usageLacksCache):
 		return "an answer does not cost its usage"
@@ -109,7 +109,7 @@ func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
 		return "a refusal costs tokens although no engine has worked"
 	case r.result.outcome == refused && billed.output > r.generated():
 		return "an error costs output that no engine has generated"
-	case j.PricesCache && r.losesItsCache(line):
+	case ck.PricesCache && r.losesItsCache(line):
 		return "a chat does not cost the cached tokens that its engine has reported"
 	}
 	return ""
@@ -128,14 +128,14 @@ func (r *request) losesItsCache(line *accesslog.Record) bool {
 
 // rowOf returns what a request should add to the usage totals. The values come from its access log line, unless the
 // fetch of a background response has corrected them.
-func (j *judge) rowOf(r *request, line accesslog.Record) (row spending.Row) {
-	if r.InBackground && r.result.outcome == answered {
+func (ck *checker) rowOf(r *request, line accesslog.Record) (row spending.Row) {
+	if r.InBackground && r.result.outcome == completed {
 		line.InputTokens, line.OutputTokens, line.Estimated = r.work().input, r.work().output, false
 	}
 	row.Input, row.Cached, row.Output = line.InputTokens, line.CachedTokens, line.OutputTokens
 	row.Requests = min(1, row.Tokens())
-	for _, m := range j.models {
-		if j.PricesCache && line.Cluster == m.backendName() {
+	for _, m := range ck.models {
+		if ck.PricesCache && line.Cluster == m.backendName() {
 			row.Cost = prices[m.name()].Cost(row.Input, row.Cached, 0, row.Output)
 		}
 	}
@@ -145,19 +145,19 @@ func (j *judge) rowOf(r *request, line accesslog.Record) (row spending.Row) {
 	return row
 }
 
-func (j *judge) ledgerHasEachRequestOnce() {
+func (ck *checker) ledgerHasEachRequestOnce() {
 	logged := ledger{}
-	for r := range j.requests {
-		for _, line := range j.world.log.lines[r.number] {
-			logged.add(ledgerKey{r.Name, r.sender().user, spending.ModelOf(line.Cluster)}, j.rowOf(r, line))
+	for r := range ck.requests {
+		for _, line := range ck.world.log.lines[r.number] {
+			logged.add(ledgerKey{r.Name, r.sender().user, spending.ModelOf(line.Cluster)}, ck.rowOf(r, line))
 		}
 	}
 	either := maps.Clone(logged)
-	maps.Copy(either, j.ledger)
+	maps.Copy(either, ck.ledger)
 	for key := range either {
-		if got, want := j.ledger[key], logged[key]; got != want {
+		if got, want := ck.ledger[key], logged[key]; got != want {
 			detail := fmt.Sprintf("the user %q of %s has used %+v of %s, but its requests have cost %+v", key.user, key.client, got, key.model, want)
-			j.violate(violation{kind: "the usage differs from the access log", detail: detail}, nil)
+			ck.violate(violation{kind: "the usage differs from the access log", detail: detail}, nil)
 		}
 	}
 }

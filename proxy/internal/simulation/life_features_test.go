@@ -83,7 +83,7 @@ var features = []feature{
 	}},
 	{"fallback", func(s *setup, _ *rand.Rand) { s.Fallback = true }},
 	{"scale-to-zero", func(s *setup, _ *rand.Rand) {
-		s.Sleeps = s.Outage.Kind != vanishes // With scale to zero, a request would bring the vanished servers back.
+		s.ScalesFromZero = s.Outage.Kind != vanishes // With scale to zero, a request would bring the vanished servers back.
 		s.before("Wait until the models with scaleToZero have no Pods.")
 	}},
 	{"alias", func(s *setup, _ *rand.Rand) { s.Alias = aliasName }},

@@ -14,7 +14,7 @@ const aliasName, canaryName, spareName, retiredName = "assistant", "canary", "sp
 
 // enginesForOutage is the number of engines of the model that takes over during an outage. They have enough capacity
 // for all calls.
-const enginesOfStandIn = 4
+const enginesForOutage = 4
 
 // shareAlias adds a canary model that shares an alias with the first model. The canary suffers the same failures as the
 // first model, except that its new version works and it does not lose a worker.
@@ -23,7 +23,7 @@ func shareAlias(s *setup, random *rand.Rand) {
 	canary := s.addModel(canaryName)
 	canary.Alias, canary.SharesAlias, canary.Weight = aliasName, true, pick[int32](random, 20, 40, 40, 60, 0)
 	canary.Freezes, canary.MeshRestarts, canary.Rollout = s.Freezes, s.MeshRestarts, s.Rollout
-	canary.Sleeps = s.Sleeps && oneIn(random, 2)
+	canary.ScalesFromZero = s.ScalesFromZero && oneIn(random, 2)
 	if s.Fallback {
 		canary.FallsBackTo = providerName
 	}
@@ -43,7 +43,7 @@ func prepareForOutage(s *setup, canary *model, random *rand.Rand) {
 	// to the provider.
 	canary.FallsBackTo = pick(random, modelName, "", canary.FallsBackTo)
 	if oneIn(random, 3) {
-		s.Outage, canary.Outage, s.Engines = outage{}, s.Outage, enginesOfStandIn
+		s.Outage, canary.Outage, s.Engines = outage{}, s.Outage, enginesForOutage
 		return
 	}
 	canary.NoQueue, canary.QueueTimeout = false, time.Second
@@ -56,7 +56,7 @@ func fallBackToOwnModel(s *setup, random *rand.Rand) {
 	spare := s.addModel(spareName)
 	s.FallsBackTo, spare.FallsBackTo = spareName, modelName
 	if s.noticed > 0 {
-		spare.Engines = enginesOfStandIn
+		spare.Engines = enginesForOutage
 		return
 	}
 	for _, m := range s.models {
@@ -64,7 +64,7 @@ func fallBackToOwnModel(s *setup, random *rand.Rand) {
 	}
 
 	retired := s.addModel(retiredName)
-	retired.Engines, retired.IsStopped, retired.Sleeps = 0, true, false
+	retired.Engines, retired.IsStopped, retired.ScalesFromZero = 0, true, false
 	s.FormerName, retired.FallsBackTo = retiredName, cmp.Or(s.Alias, modelName)
 
 	// A user-defined route has no gatewayRef.fallback, so docs/queue.md requires a queue that is long enough for a
@@ -88,17 +88,17 @@ func (s *setup) addModel(name string) *model {
 }
 
 // modelsAt returns the models that serve a target's host and model name.
-func (s *setup) modelsAt(w way) []*model {
-	if w.host == ownHost {
+func (s *setup) modelsAt(target callTarget) []*model {
+	if target.host == ownHost {
 		return s.models[:1]
 	}
-	return slices.DeleteFunc(slices.Clone(s.models), func(m *model) bool { return m.name() != w.name && m.Alias != w.name })
+	return slices.DeleteFunc(slices.Clone(s.models), func(m *model) bool { return m.name() != target.name && m.Alias != target.name })
 }
 
 // fallbacksAt returns the model names to which the requests for a target can fall back.
-func (s *setup) fallbacksAt(w way) (names []string) {
-	for _, m := range s.modelsAt(w) {
-		if m.FallsBackTo != "" && w.host != ownHost {
+func (s *setup) fallbacksAt(target callTarget) (names []string) {
+	for _, m := range s.modelsAt(target) {
+		if m.FallsBackTo != "" && target.host != ownHost {
 			names = append(names, m.FallsBackTo)
 		}
 	}

@@ -14,7 +14,7 @@ const neglectTime = 2 * time.Second
 
 // neglect detects requests that wait for longer than neglectTime although a server that they may use is free.
 type neglect struct {
-	empty, withRoom vacancies
+	empty, withFreeSlot vacancies
 	// lastServed is when each request was last at a prefill server, or possibly delayed by its client's limit.
 	lastServed map[*request]time.Duration
 	// waitsSince is when each job began to wait in its engine.
@@ -22,7 +22,7 @@ type neglect struct {
 	// isExcused is true for a job whose wait in the engine the proxy could not have avoided.
 	isExcused map[*job]bool
 	// generationTimes contains the time from the first token to the end of each finished request.
-	answerTimes map[*request]time.Duration
+	generationTimes map[*request]time.Duration
 	// inEngine is the first request that has waited too long in an engine while another server had a free slot, or nil.
 	inEngine *neglected
 	// inDataPlane lists, for each request that has waited too long in a proxy Pod, the empty servers of all models at
@@ -49,13 +49,13 @@ func (n neglected) String() string {
 
 func newNeglect() neglect {
 	return neglect{
-		empty:       vacancies{isVacant: func(e *engine) bool { return len(e.jobs) == 0 }, lastTaken: map[*engine]time.Duration{}},
-		withRoom:    vacancies{isVacant: (*engine).couldBeginAtOnce, lastTaken: map[*engine]time.Duration{}},
-		lastServed:  map[*request]time.Duration{},
-		waitsSince:  map[*job]time.Duration{},
-		isExcused:   map[*job]bool{},
-		answerTimes: map[*request]time.Duration{},
-		inDataPlane: map[*request][]emptyServers{},
+		empty:           vacancies{isVacant: func(e *engine) bool { return len(e.jobs) == 0 }, lastTaken: map[*engine]time.Duration{}},
+		withFreeSlot:    vacancies{isVacant: (*engine).couldBeginAtOnce, lastTaken: map[*engine]time.Duration{}},
+		lastServed:      map[*request]time.Duration{},
+		waitsSince:      map[*job]time.Duration{},
+		isExcused:       map[*job]bool{},
+		generationTimes: map[*request]time.Duration{},
+		inDataPlane:     map[*request][]emptyServers{},
 	}
 }
 
@@ -79,12 +79,12 @@ func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Du
 	usage := d.usage()
 	for _, r := range d.requests {
 		if r.result != nil && r.firstToken > 0 {
-			n.answerTimes[r] = r.closed - r.firstToken
+			n.generationTimes[r] = r.closed - r.firstToken
 		}
 		if heldAtLimit.Applies(r.atPrefill > 0 || d.mayBeAtLimit(r, usage[d.accountOf(r)])) {
 			n.lastServed[r] = now
 		}
-		if len(empty) > 0 && now-max(r.sent, n.lastServed[r]) > neglectTime && d.holds(r) {
+		if len(empty) > 0 && now-max(r.sent, n.lastServed[r]) > neglectTime && d.keepsWaiting(r) {
 			n.inDataPlane[r] = append(n.inDataPlane[r], empty)
 		}
 	}
@@ -93,11 +93,11 @@ func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Du
 // watchEngines records a request that has waited too long in an engine while another server had a free slot. It blames
 // the proxy only if that slot has been free ever since the pick, because a request cannot leave an engine.
 func (n *neglect) watchEngines(d *deployment, now time.Duration) {
-	server, since := n.withRoom.longest(d, now)
+	server, since := n.withFreeSlot.longest(d, now)
 	for _, j := range d.waitingJobs(now) {
 		if n.waitsSince[j] == 0 {
 			n.waitsSince[j] = now
-			n.isExcused[j] = inEngineOnTrial.Applies(j.request.isListOnTrial()) || inEngineSpread.Applies(j.isSpreadChoice()) ||
+			n.isExcused[j] = inEngineIsolated.Applies(j.request.isIsolatedList()) || inEngineSpread.Applies(j.isSpreadChoice()) ||
 				inEngineUnknownWork.Applies(j.waitsBehindUnknownWork()) || inEngineForCache.Applies(n.expectsShortWait(j, now)) ||
 				inEngineUnevenPeer.Applies(d.fillsEvenShare(j))
 		}
@@ -171,10 +171,10 @@ func (n *neglect) expectsShortWait(j *job, now time.Duration) bool {
 	hasCache := slices.ContainsFunc(ahead, func(other *job) bool {
 		return other.request != nil && other.request.Name == j.request.Name && other.request.firstToken > 0
 	})
-	if !hasCache || len(n.answerTimes) == 0 {
+	if !hasCache || len(n.generationTimes) == 0 {
 		return false
 	}
-	times := slices.Sorted(maps.Values(n.answerTimes))
+	times := slices.Sorted(maps.Values(n.generationTimes))
 	usual := times[len(times)/2]
 	left := max(usual/time.Duration(j.engine.Slots), ahead[0].arrived+usual-now)
 	return left < step*time.Duration(j.request.SystemBytes/bytesPerToken)/promptTokensPerStep
@@ -182,7 +182,7 @@ func (n *neglect) expectsShortWait(j *job, now time.Duration) bool {
 
 // isIsolatedList reports whether a request is a prompt list that has met a crash or a server error. The quarantine then
 // lets the list reach only one server. docs/engines.md states this exception.
-func (r *request) isListOnTrial() bool {
+func (r *request) isIsolatedList() bool {
 	metServerError := r.metDefect && r.deployment.Defect.Status >= http.StatusInternalServerError
 	return r.Prompts > 0 && (r.wasCut || metServerError)
 }
@@ -192,20 +192,20 @@ func (r *request) isTooShortForNotice() bool {
 	return r.sequences() == 1 && r.SystemBytes+r.PromptBytes < shortestWithNotice && !r.deployment.PrefillDecode
 }
 
-func (j *judge) noServerIsNeglected() {
-	if n := j.neglect.inEngine; n != nil {
-		j.violate(violation{kind: "a request waits in an engine beside a server with room", detail: n.String()}, n.request)
+func (ck *checker) noServerIsNeglected() {
+	if n := ck.neglect.inEngine; n != nil {
+		ck.violate(violation{kind: "a request waits in an engine beside a server with room", detail: n.String()}, n.request)
 	}
-	for r := range j.requests {
-		tried := j.modelsTriedBy(r)
+	for r := range ck.requests {
+		tried := ck.modelsTriedBy(r)
 		if tried == nil { // The client disconnected before the access log could name a model.
-			tried = slices.DeleteFunc(slices.Clone(j.models), func(m *model) bool { return m.IsStopped })
+			tried = slices.DeleteFunc(slices.Clone(ck.models), func(m *model) bool { return m.IsStopped })
 		}
-		for _, empty := range j.neglect.inDataPlane[r] {
+		for _, empty := range ck.neglect.inDataPlane[r] {
 			isNeglected := !slices.ContainsFunc(tried, func(m *model) bool { return empty[m].server == nil })
-			if isNeglected && !heldForFirstExport.Applies(j.waitedForFirstExport(r)) {
+			if isNeglected && !heldForFirstExport.Applies(ck.waitedForFirstExport(r)) {
 				detail := neglected{empty[tried[0]], r}.String()
-				j.violate(violation{kind: "a request waits in the data plane beside an empty server", detail: detail}, r)
+				ck.violate(violation{kind: "a request waits in the data plane beside an empty server", detail: detail}, r)
 			}
 		}
 	}
@@ -267,9 +267,9 @@ func (e *engine) mayBeAvoided(now time.Duration) bool {
 // keepsWaiting reports whether a request waits in its proxy Pod although it may use any server. It returns false for a
 // suspect (a request that may have crashed a server), which the quarantine restricts, and for a priority that must
 // leave the reserve free.
-func (d *deployment) holds(r *request) bool {
+func (d *deployment) keepsWaiting(r *request) bool {
 	leavesReserve := d.ReservedPercent > 0 && !r.mayUseReserve()
-	return r.undelivered() > 0 && !heldAsSuspect.Applies(r.wasCut || r.isListOnTrial()) && !heldForReserve.Applies(leavesReserve)
+	return r.undelivered() > 0 && !heldAsSuspect.Applies(r.wasCut || r.isIsolatedList()) && !heldForReserve.Applies(leavesReserve)
 }
 
 // waitingJobs returns the clients' jobs for which an engine that is not frozen has not started any sequence. Without a

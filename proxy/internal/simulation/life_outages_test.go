@@ -50,8 +50,8 @@ func outagesOf(lives []life) (all []life) {
 		random := lives[0].random(o.name)
 		l := pick(random, lives...).without(sharedAliasFeature).without(ownFallbackFeature)
 		both := []string{sharedAliasFeature, ownFallbackFeature}
-		standIns := pick(random, both, both, both[:1], both[1:])
-		chosen := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return !l.has(f.name) && !slices.Contains(standIns, f.name) })
+		extraModels := pick(random, both, both, both[:1], both[1:])
+		chosen := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return !l.has(f.name) && !slices.Contains(extraModels, f.name) })
 		all = append(all, life{l.seed, o, chosen})
 	}
 	return all
@@ -59,34 +59,34 @@ func outagesOf(lives []life) (all []life) {
 
 // lacksUsableFallback reports whether a call's model has an outage, and its only fallback is a provider that does not
 // support the call's API.
-func (c *call) hasNoStandIn() bool {
-	return c.deployment.Outage.Kind != "" && c.way().host == ownHost && (c.api() == messagesAPI || c.api() == ollamaAPI)
+func (c *call) lacksUsableFallback() bool {
+	return c.deployment.Outage.Kind != "" && c.target().host == ownHost && (c.api() == messagesAPI || c.api() == ollamaAPI)
 }
 
 // metUnnoticedOutage reports whether a request was open during an outage, before the proxy Pods were required to have
 // detected it. They learn immediately that a model has no servers.
-func (r *record) metUnnoticedOutage(try *request) bool {
+func (r *record) metUnnoticedOutage(attempt *request) bool {
 	hasVanished := slices.ContainsFunc(r.models, func(m *model) bool { return m.Outage.Kind == vanishes })
 	noticed := r.noticed
 	if hasVanished {
 		noticed = r.troubleBegins + time.Second
 	}
-	return try.sent < noticed && try.closed >= r.troubleBegins
+	return attempt.sent < noticed && attempt.closed >= r.troubleBegins
 }
 
 // lostRequests returns the requests of the given ordinary clients that failed although the proxy Pods should have known
 // about the outage, and that no exception excuses.
 func (r *record) lostRequests(bystanders []*client) (lost []*request) {
-	for try := range r.requests {
-		isBystander := slices.ContainsFunc(bystanders, func(c *client) bool { return c.Name == try.Name && c.BudgetTokens == 0 })
-		isAfterwards := try.Way != way{}
-		if !isBystander || isAfterwards || try.result.outcome == answered {
+	for attempt := range r.requests {
+		isBystander := slices.ContainsFunc(bystanders, func(c *client) bool { return c.Name == attempt.Name && c.BudgetTokens == 0 })
+		isAfterwards := attempt.Target != callTarget{}
+		if !isBystander || isAfterwards || attempt.result.outcome == completed {
 			continue
 		}
-		isExcused := lostWithoutStandIn.Applies(try.hasNoStandIn()) || lostAfterEffects.Applies(try.failedWithSideEffects()) ||
-			lostUnnoticed.Applies(r.metUnnoticedOutage(try)) || lostAtAuditLog.Applies(r.wasRightlyRejected(try))
+		isExcused := lostWithoutFallback.Applies(attempt.lacksUsableFallback()) || lostAfterEffects.Applies(attempt.failedWithSideEffects()) ||
+			lostUnnoticed.Applies(r.metUnnoticedOutage(attempt)) || lostAtAuditLog.Applies(r.wasRightlyRejected(attempt))
 		if !isExcused {
-			lost = append(lost, try)
+			lost = append(lost, attempt)
 		}
 	}
 	return lost
@@ -94,18 +94,18 @@ func (r *record) lostRequests(bystanders []*client) (lost []*request) {
 
 // remainingModelsRespond checks that the other models serve the requests after an outage is detected. It skips the
 // requests for which those models were too busy, which furtherModelsLoseNothing covers.
-func (j *judge) standInsAnswer() {
-	if j.noticed == 0 || len(j.models) == 1 {
+func (ck *checker) remainingModelsRespond() {
+	if ck.noticed == 0 || len(ck.models) == 1 {
 		return
 	}
 	var lost [planes]int
-	for _, r := range j.lostRequests(j.bystanders) {
-		if lostAtBusyModel.Applies(j.wasRefusedOnPurpose(r) || r.firstToken > 0 || r.waitsAtWorkingEngine()) {
+	for _, r := range ck.lostRequests(ck.bystanders) {
+		if lostAtBusyModel.Applies(ck.wasRefusedOnPurpose(r) || r.firstToken > 0 || r.waitsAtWorkingEngine()) {
 			continue
 		}
 		lost[r.plane]++
 		if !lostAsProbe.Applies(lost[r.plane] <= maxProbes) {
-			j.violate(violation{kind: "requests are lost at a model that is down", detail: fmt.Sprintf("%v %s", r, r.result.outcome)}, r)
+			ck.violate(violation{kind: "requests are lost at a model that is down", detail: fmt.Sprintf("%v %s", r, r.result.outcome)}, r)
 		}
 	}
 }
@@ -117,22 +117,22 @@ func (r *request) waitsAtWorkingEngine() bool {
 // furtherModelsLoseNothing checks that adding a canary or a fallback model does not lose more requests. docs/shares.md
 // states one exception: a canary needs enough replicas for its traffic weight. The check therefore compares only the
 // runs in which the model that would have responded is down. noFeatureLosesCalls covers the other runs.
-func (j *judge) furtherModelsLoseNothing() {
-	if len(j.models) == 1 || canaryNeedsReplicas.Applies(j.Outage.Kind == "") || len(j.lostRequests(j.bystanders)) <= unluckyCalls {
+func (ck *checker) furtherModelsLoseNothing() {
+	if len(ck.models) == 1 || canaryNeedsReplicas.Applies(ck.Outage.Kind == "") || len(ck.lostRequests(ck.bystanders)) <= unluckyCalls {
 		return
 	}
 	for _, name := range []string{sharedAliasFeature, ownFallbackFeature} {
-		if !j.life.has(name) {
+		if !ck.life.has(name) {
 			continue
 		}
-		twin := j.life.without(name).run(j.t)
+		twin := ck.life.without(name).run(ck.t)
 		// Compare only first attempts, because a client may retry a rejection sooner or more often in one run than in
 		// the other.
 		isRetry := func(r *request) bool { return r.sent > r.began }
-		lost, lostInTwin := slices.DeleteFunc(j.lostRequests(twin.bystanders), isRetry), slices.DeleteFunc(twin.lostRequests(twin.bystanders), isRetry)
+		lost, lostInTwin := slices.DeleteFunc(ck.lostRequests(twin.bystanders), isRetry), slices.DeleteFunc(twin.lostRequests(twin.bystanders), isRetry)
 		if len(lost) > len(lostInTwin)+unluckyCalls {
 			detail := fmt.Sprintf("%d requests get no answer, and %d without it", len(lost), len(lostInTwin))
-			j.violate(violation{kind: "requests are lost because of " + name, detail: detail}, lost[len(lost)/2])
+			ck.violate(violation{kind: "requests are lost because of " + name, detail: detail}, lost[len(lost)/2])
 		}
 	}
 }

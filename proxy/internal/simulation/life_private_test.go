@@ -27,33 +27,33 @@ func makePrivate(s *setup, random *rand.Rand) {
 	s.add(&client{Name: outsider, PerSecond: 0.4, Forms: app.Forms, Stream: app.Stream, Planes: app.Planes})
 }
 
-func (j *judge) outsidersReachNoPrivateModel() {
-	for r := range j.requests {
-		for _, m := range j.models {
+func (ck *checker) outsidersReachNoPrivateModel() {
+	for r := range ck.requests {
+		for _, m := range ck.models {
 			if r.Name != outsider || m.AllowedClients == nil {
 				continue
 			}
-			detail := fmt.Sprintf("%v asks for %v, and %s is private", r, r.way(), m.name())
+			detail := fmt.Sprintf("%v asks for %v, and %s is private", r, r.target(), m.name())
 			if slices.ContainsFunc(r.seenBy, func(e *engine) bool { return e.model == m }) {
-				j.violate(violation{kind: "another client reaches the model", detail: detail}, r)
+				ck.violate(violation{kind: "another client reaches the model", detail: detail}, r)
 			}
-			if r.told.header == m.name() || r.told.trailer == m.name() {
-				j.violate(violation{kind: "another client is told of the model", detail: detail}, r)
+			if r.reported.header == m.name() || r.reported.trailer == m.name() {
+				ck.violate(violation{kind: "another client is told of the model", detail: detail}, r)
 			}
 		}
 	}
 }
 
-func (j *judge) onlyOutsidersFindNoModel() {
-	for r := range j.requests {
-		isAllowed := r.Name != outsider || slices.ContainsFunc(j.modelsAt(r.way()), func(m *model) bool { return m.AllowedClients == nil })
-		for _, line := range j.world.log.lines[r.number] {
+func (ck *checker) onlyOutsidersFindNoModel() {
+	for r := range ck.requests {
+		isAllowed := r.Name != outsider || slices.ContainsFunc(ck.modelsAt(r.target()), func(m *model) bool { return m.AllowedClients == nil })
+		for _, line := range ck.world.log.lines[r.number] {
 			detail := fmt.Sprintf("%v has status %d after %d attempts", r, line.Status, line.Attempts)
 			switch isHidden := line.Status == http.StatusNotFound && line.Attempts == 0 && r.delivered == 0; {
 			case !isAllowed && !isHidden:
-				j.violate(violation{kind: "another client finds the model", detail: detail}, r)
+				ck.violate(violation{kind: "another client finds the model", detail: detail}, r)
 			case isAllowed && isHidden:
-				j.violate(violation{kind: "an allowed client does not find the model", detail: detail}, r)
+				ck.violate(violation{kind: "an allowed client does not find the model", detail: detail}, r)
 			}
 		}
 	}

@@ -13,45 +13,45 @@ import (
 // control run without a feature or without the trouble) runs the twin only if a violation is possible.
 var lifePromises = []struct {
 	name   string
-	checks []func(*judge)
+	checks []func(*checker)
 }{
-	{"A feature makes no trouble worse", []func(*judge){(*judge).fewServersDie, (*judge).noFeatureLosesCalls}},
-	{"An answer is whole, or its client can tell that it is not", []func(*judge){(*judge).answersHaveNoFlaws}},
-	{"The bill is what the engines did", []func(*judge){(*judge).usageIsBilledExactly, (*judge).ledgerHasEachRequestOnce}},
-	{"Within a priority, nobody starves", []func(*judge){(*judge).bystandersGetTheirTurn, (*judge).noServerIsNeglected}},
-	{"No request starves", []func(*judge){(*judge).noRequestStarves}},
-	{"A client that sends nothing changes nothing", []func(*judge){(*judge).idleClientChangesNothing}},
-	{"A private model exists only for its clients", []func(*judge){(*judge).onlyOutsidersFindNoModel, (*judge).outsidersReachNoPrivateModel}},
-	{"Who has answered is never hidden", []func(*judge){(*judge).answersNameTheirModel, (*judge).bodiesNameTheirModel}},
-	{"A request stays with its model", []func(*judge){
-		(*judge).conversationsStayWithTheirModel, (*judge).storedResponsesAreFound, (*judge).fallbacksTakeOneStep,
+	{"A feature makes no trouble worse", []func(*checker){(*checker).fewServersCrash, (*checker).noFeatureLosesCalls}},
+	{"An answer is whole, or its client can tell that it is not", []func(*checker){(*checker).responsesHaveNoFlaws}},
+	{"The bill is what the engines did", []func(*checker){(*checker).usageIsBilledExactly, (*checker).ledgerHasEachRequestOnce}},
+	{"Within a priority, nobody starves", []func(*checker){(*checker).bystandersDoNotStarve, (*checker).noServerIsNeglected}},
+	{"No request starves", []func(*checker){(*checker).noRequestStarves}},
+	{"A client that sends nothing changes nothing", []func(*checker){(*checker).idleClientChangesNothing}},
+	{"A private model exists only for its clients", []func(*checker){(*checker).onlyOutsidersFindNoModel, (*checker).outsidersReachNoPrivateModel}},
+	{"Who has answered is never hidden", []func(*checker){(*checker).responsesNameTheirModel, (*checker).bodiesNameTheirModel}},
+	{"A request stays with its model", []func(*checker){
+		(*checker).conversationsStayWithTheirModel, (*checker).storedResponsesAreFound, (*checker).fallbacksTakeOneStep,
 	}},
-	{"Afterwards, all is as before", []func(*judge){(*judge).allIsAsBefore}},
-	{"A refusal is final", []func(*judge){(*judge).refusalsCauseNoFallback, (*judge).quarantinedRequestsReachNoEngine}},
-	{"A further model takes nothing away", []func(*judge){(*judge).standInsAnswer, (*judge).furtherModelsLoseNothing}},
-	{"A bad version costs no request", []func(*judge){
-		(*judge).oldVersionAnswers, (*judge).failedVersionComesLast, (*judge).onlyBadVersionsAreBlamed, (*judge).badVersionsAreHeld,
+	{"Afterwards, all is as before", []func(*checker){(*checker).allIsAsBefore}},
+	{"A refusal is final", []func(*checker){(*checker).refusalsCauseNoFallback, (*checker).quarantinedRequestsReachNoEngine}},
+	{"A further model takes nothing away", []func(*checker){(*checker).remainingModelsRespond, (*checker).furtherModelsLoseNothing}},
+	{"A bad version costs no request", []func(*checker){
+		(*checker).oldVersionResponds, (*checker).failedVersionComesLast, (*checker).onlyBadVersionsAreBlamed, (*checker).badVersionsAreHeld,
 	}},
-	{"Each request has one audit record that matches what its client saw", []func(*judge){(*judge).eachRequestHasOneAuditRecord}},
-	{"The audit log survives failures of its endpoint and busy neighbors", []func(*judge){
-		(*judge).nothingIsServedBeforeFirstExport, (*judge).auditLogRejectsOnlyWithReason, (*judge).auditBuffersAreFreed, (*judge).credentialsStayWithTheirHost,
+	{"Each request has one audit record that matches what its client saw", []func(*checker){(*checker).eachRequestHasOneAuditRecord}},
+	{"The audit log survives failures of its endpoint and busy neighbors", []func(*checker){
+		(*checker).nothingIsServedBeforeFirstExport, (*checker).auditLogRejectsOnlyWithReason, (*checker).auditBuffersAreFreed, (*checker).credentialsStayWithTheirHost,
 	}},
-	{"Side effects happen at most once", []func(*judge){(*judge).sideEffectsHappenOnce}},
-	{"No two clients ever share a salt", []func(*judge){(*judge).saltsHaveOneOwner}},
-	{"A user answers only for their own requests", []func(*judge){(*judge).usersHaveTheirOwnBudgets, (*judge).namesReachNoEngine}},
-	{"No request waits for a lost worker", []func(*judge){(*judge).noRequestWaitsForLostWorker}},
-	{"Conversations keep their server when the Gateway restarts", []func(*judge){(*judge).conversationsKeepTheirServer}},
+	{"Side effects happen at most once", []func(*checker){(*checker).sideEffectsHappenOnce}},
+	{"No two clients ever share a salt", []func(*checker){(*checker).saltsHaveOneOwner}},
+	{"A user answers only for their own requests", []func(*checker){(*checker).usersHaveTheirOwnBudgets, (*checker).namesReachNoEngine}},
+	{"No request waits for a lost worker", []func(*checker){(*checker).noRequestWaitsForLostWorker}},
+	{"Conversations keep their server when the Gateway restarts", []func(*checker){(*checker).conversationsKeepTheirServer}},
 }
 
 const (
 	// maxCrashes is how many servers a request may crash, per proxy Pod and model.
-	maxDeaths = 3
+	maxCrashes = 3
 	// unluckyCalls is how much the number of failed calls may differ between two runs, because the same failure hits
 	// different calls in each run.
 	unluckyCalls = 3
 	// maxExtraWait is how much an overload may increase an ordinary client's median time to first token. It covers a
 	// response that has to finish first, or the prompts that an engine has already received.
-	turnTime = 5 * time.Second
+	maxExtraWait = 5 * time.Second
 	// A median wait counts as longer than in the control run only if it exceeds both the factor waitFactor and the
 	// difference waitMargin.
 	waitFactor, waitMargin = 1.5, 2 * time.Second
@@ -66,7 +66,7 @@ type violation struct {
 
 // checker checks the invariants against the record of one finished run. Each check is a method that is listed in
 // lifePromises, and that calls violate to report a problem.
-type judge struct {
+type checker struct {
 	*record
 	t    *testing.T
 	life life
@@ -77,37 +77,37 @@ type judge struct {
 
 // violations runs the test case, checks all invariants, and returns the first violation of each kind.
 func (l life) violations(t *testing.T) map[string]violation {
-	j := &judge{record: l.runAndThen(t, (*record).endTrouble), t: t, life: l, violations: map[string]violation{}}
+	ck := &checker{record: l.runAndThen(t, (*record).endTrouble), t: t, life: l, violations: map[string]violation{}}
 	for _, p := range lifePromises {
-		j.promise = p.name
+		ck.promise = p.name
 		for _, check := range p.checks {
-			check(j)
+			check(ck)
 		}
 	}
-	return j.violations
+	return ck.violations
 }
 
 // violate records a violation, unless one of the same kind is already recorded. If r is not nil, the report includes
 // the history of r's call.
-func (j *judge) violate(v violation, r *request) {
-	v.kind = fmt.Sprintf("%q is broken: %s", j.promise, v.kind)
-	if _, isKnown := j.violations[v.kind]; isKnown {
+func (ck *checker) violate(v violation, r *request) {
+	v.kind = fmt.Sprintf("%q is broken: %s", ck.promise, v.kind)
+	if _, isKnown := ck.violations[v.kind]; isKnown {
 		return
 	}
 	if r != nil {
-		v.story = fmt.Sprintf("The call to %s%s for %s:\n%s", r.way().host, r.api(), r.way().name, j.storyOf(r.call))
+		v.story = fmt.Sprintf("The call to %s%s for %s:\n%s", r.target().host, r.api(), r.target().name, ck.storyOf(r.call))
 	}
-	j.violations[v.kind] = v
+	ck.violations[v.kind] = v
 }
 
 // storyOf returns the events and the access log lines of all attempts of a call.
 func (r *record) storyOf(c *call) (story string) {
-	for try := range r.allRequests {
-		if try.call != c {
+	for attempt := range r.allRequests {
+		if attempt.call != c {
 			continue
 		}
-		story += try.events()
-		for _, line := range r.world.log.lines[try.number] {
+		story += attempt.events()
+		for _, line := range r.world.log.lines[attempt.number] {
 			story += fmt.Sprintf("%9s%s", "", line.AppendLine(nil))
 		}
 	}
@@ -128,7 +128,7 @@ func (r *request) events() (lines string) {
 // requests yields the requests in the order in which they were sent. It skips the requests to neighbor models, which
 // exist only to load the audit log.
 func (r *record) requests(yield func(*request) bool) {
-	r.allRequests(func(try *request) bool { return try.deployment.IsNeighbor || yield(try) })
+	r.allRequests(func(attempt *request) bool { return attempt.deployment.IsNeighbor || yield(attempt) })
 }
 
 func (r *record) allRequests(yield func(*request) bool) {
@@ -139,12 +139,12 @@ func (r *record) allRequests(yield func(*request) bool) {
 	}
 }
 
-func (j *judge) fewServersDie() {
-	for _, d := range j.world.deployments {
-		for plane, deaths := range d.deaths {
-			if deaths > maxDeaths {
-				detail := fmt.Sprintf("%d servers of %s have died through data plane %d", deaths, d.name(), plane)
-				j.violate(violation{kind: "a request crashes too many servers", detail: detail}, j.callsOf("crasher")[0].last)
+func (ck *checker) fewServersCrash() {
+	for _, d := range ck.world.deployments {
+		for plane, crashes := range d.crashes {
+			if crashes > maxCrashes {
+				detail := fmt.Sprintf("%d servers of %s have died through data plane %d", crashes, d.name(), plane)
+				ck.violate(violation{kind: "a request crashes too many servers", detail: detail}, ck.callsOf("crasher")[0].last)
 			}
 		}
 	}
@@ -153,8 +153,8 @@ func (j *judge) fewServersDie() {
 // wasRefusedOnPurpose reports whether a queue or a limit rejected a request, which is their purpose. The status is
 // usually 429. If a fallback's queue rejects the request, the client receives the first error instead, and only the
 // access log shows the rejection.
-func (r *record) wasRefusedOnPurpose(try *request) bool {
-	lines := r.world.log.lines[try.number]
+func (r *record) wasRefusedOnPurpose(attempt *request) bool {
+	lines := r.world.log.lines[attempt.number]
 	return len(lines) > 0 && (lines[0].Status == http.StatusTooManyRequests || strings.Contains(lines[0].Fallback, "the model is busy"))
 }
 
@@ -172,35 +172,35 @@ func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 
 // excusesFailure reports whether an exception covers a failed call, given the call's last attempt.
 func (r *record) excusesFailure(last *request) bool {
-	return failedOnPurpose.Applies(r.wasRefusedOnPurpose(last)) || failedWithoutStandIn.Applies(last.hasNoStandIn()) ||
+	return failedOnPurpose.Applies(r.wasRefusedOnPurpose(last)) || failedWithoutFallback.Applies(last.lacksUsableFallback()) ||
 		failedAfterEffects.Applies(last.failedWithSideEffects()) || failedUnnoticed.Applies(r.metUnnoticedOutage(last)) ||
-		failedAtAuditLog.Applies(r.lostATryToAuditLog(last.call))
+		failedAtAuditLog.Applies(r.lostAttemptToAuditLog(last.call))
 }
 
-func (j *judge) noFeatureLosesCalls() {
-	if len(j.hanging) == 0 && len(j.failedCalls(j.bystanders)) <= unluckyCalls {
+func (ck *checker) noFeatureLosesCalls() {
+	if len(ck.hanging) == 0 && len(ck.failedCalls(ck.bystanders)) <= unluckyCalls {
 		return
 	}
-	for _, f := range j.life.features {
-		twin := j.life.without(f.name).run(j.t)
-		failed, failedInTwin := j.failedCalls(twin.bystanders), twin.failedCalls(twin.bystanders)
+	for _, f := range ck.life.features {
+		twin := ck.life.without(f.name).run(ck.t)
+		failed, failedInTwin := ck.failedCalls(twin.bystanders), twin.failedCalls(twin.bystanders)
 		switch {
 		case twinHangsToo.Applies(len(twin.hanging) > 0):
-		case len(j.hanging) > 0:
-			detail := fmt.Sprintf("%d calls are still open after %v, and none without %s", len(j.hanging), hangTime, f.name)
-			j.violate(violation{kind: "calls hang", detail: detail}, j.hanging[0].last)
+		case len(ck.hanging) > 0:
+			detail := fmt.Sprintf("%d calls are still open after %v, and none without %s", len(ck.hanging), hangTime, f.name)
+			ck.violate(violation{kind: "calls hang", detail: detail}, ck.hanging[0].last)
 			return
 		case len(failed) > 2*len(failedInTwin)+unluckyCalls:
 			detail := fmt.Sprintf("%d calls fail, and %d without it", len(failed), len(failedInTwin))
-			j.violate(violation{kind: "calls fail because of " + f.name, detail: detail}, failed[0].last)
+			ck.violate(violation{kind: "calls fail because of " + f.name, detail: detail}, failed[0].last)
 		}
 	}
 }
 
-func (j *judge) answersHaveNoFlaws() {
-	for r := range j.requests {
+func (ck *checker) responsesHaveNoFlaws() {
+	for r := range ck.requests {
 		for _, f := range r.result.flaws {
-			j.violate(violation{kind: f.kind, detail: fmt.Sprintf("%v with the parser %q: %s", r, r.Parser, f.detail)}, r)
+			ck.violate(violation{kind: f.kind, detail: fmt.Sprintf("%v with the parser %q: %s", r, r.Parser, f.detail)}, r)
 		}
 	}
 }

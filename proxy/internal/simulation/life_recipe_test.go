@@ -21,28 +21,28 @@ import (
 // cluster.
 
 // manifestSection is a part of the generated manifests to which features add fields.
-type place struct{ name, indentation string }
+type manifestSection struct{ name, indentation string }
 
 var (
-	gatewayRef    = place{"gatewayRef", "    "}
-	backendPolicy = place{"BackendLBPolicy", "  "}
-	tokenPolicy   = place{"TokenPolicy", "  "}
+	gatewayRef    = manifestSection{"gatewayRef", "    "}
+	backendPolicy = manifestSection{"BackendLBPolicy", "  "}
+	tokenPolicy   = manifestSection{"TokenPolicy", "  "}
 )
 
 // recipe collects the manifest fields and the manual steps that reproduce a test case's features and failure on a
 // cluster.
 type recipe struct {
-	fields map[place]string
+	fields map[manifestSection]string
 	// preparations are the instructions to follow before the first request, and steps are the instructions to follow
 	// after it.
 	preparations, steps []string
 }
 
-func (r *recipe) set(p place, format string, args ...any) {
+func (r *recipe) set(section manifestSection, format string, args ...any) {
 	if r.fields == nil {
-		r.fields = map[place]string{}
+		r.fields = map[manifestSection]string{}
 	}
-	r.fields[p] += p.indentation + fmt.Sprintf(format, args...) + "\n"
+	r.fields[section] += section.indentation + fmt.Sprintf(format, args...) + "\n"
 }
 
 func (r *recipe) before(text string) { r.preparations = append(r.preparations, "# "+text) }
@@ -59,8 +59,8 @@ func (s *setup) describe() string {
 	} else {
 		lines = append(lines, "# GATEWAY is the address of one of the Gateway's Pods.")
 	}
-	if ways := s.ways(); len(slices.Compact(s.ways())) > 1 {
-		lines = append(lines, fmt.Sprintf("# Each conversation takes its host and its model at random from %v.", ways))
+	if targets := s.targets(); len(slices.Compact(s.targets())) > 1 {
+		lines = append(lines, fmt.Sprintf("# Each conversation takes its host and its model at random from %v.", targets))
 	}
 	for _, c := range s.Clients {
 		lines = append(lines, s.commandsOf(c)...)
@@ -133,7 +133,7 @@ func (m *model) gatewayFields() string {
 	if m.FallsBackTo != "" {
 		r.set(gatewayRef, "fallback: %s", m.FallsBackTo)
 	}
-	if m.Sleeps {
+	if m.ScalesFromZero {
 		r.set(gatewayRef, "scaleToZero: {idleSeconds: 60, holdSeconds: %.0f, maxHeldRequests: %d}", m.queueTimeout().Seconds(), m.maxWaiting())
 	}
 	return r.fields[gatewayRef]
@@ -201,19 +201,19 @@ func (s *setup) fallbackManifests() []string {
 	return []string{
 		manifest("gangway.dev/v1alpha1", "AIService", "name: provider",
 			"spec: {provider: openai-compat, model: llm, endpoint: 'https://provider.example.com/v1', fallback: true}\n"),
-		routeManifest(metadata, way{ownHost, cmp.Or(s.Alias, modelName)}, s.reference()+", {group: gangway.dev, kind: AIService, name: provider, weight: 0}"),
-		routeManifest("name: "+providerName, way{s.host(), providerName}, "{group: gangway.dev, kind: AIService, name: provider}"),
+		routeManifest(metadata, callTarget{ownHost, cmp.Or(s.Alias, modelName)}, s.reference()+", {group: gangway.dev, kind: AIService, name: provider, weight: 0}"),
+		routeManifest("name: "+providerName, callTarget{s.host(), providerName}, "{group: gangway.dev, kind: AIService, name: provider}"),
 	}
 }
 
-func routeManifest(metadata string, w way, backends string) string {
+func routeManifest(metadata string, target callTarget, backends string) string {
 	return manifest("gateway.networking.k8s.io/v1", "HTTPRoute", metadata, fmt.Sprintf(`spec:
   parentRefs: [{name: llm}]
   hostnames: [%s]
   rules:
   - matches: [{headers: [{name: X-Gateway-Model-Name, value: %s}]}]
     backendRefs: [%s]
-`, w.host, w.name, backends))
+`, target.host, target.name, backends))
 }
 
 // filler matches the repeated words that pad a prompt to its length.
@@ -255,7 +255,7 @@ func (s *setup) commandsOf(c *client) []string {
 			return fmt.Sprintf(`'"$(printf 'why %%.0s' {1..%d})"'`, len(words)/bytesPerToken)
 		})
 		lines = append(lines, fmt.Sprintf("curl -N %s http://$GATEWAY%s -H 'Host: %s' -H 'Authorization: Bearer %s' --json '%s'",
-			options, example.api(), example.way().host, c.apiKey(), body))
+			options, example.api(), example.target().host, c.apiKey(), body))
 	}
 	return lines
 }

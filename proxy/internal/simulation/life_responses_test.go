@@ -56,11 +56,11 @@ func (w *world) noteSideEffects(e *engine, r *request, body map[string]gjson.Res
 	}
 }
 
-func (j *judge) sideEffectsHappenOnce() {
-	for r := range j.requests {
+func (ck *checker) sideEffectsHappenOnce() {
+	for r := range ck.requests {
 		if len(r.actedOnBy) > 1 && !resentWithoutRank.Applies(r.wasResentWithoutRank()) {
 			detail := fmt.Sprintf("%v reaches %s and %s", r, r.actedOnBy[0].name, r.actedOnBy[len(r.actedOnBy)-1].name)
-			j.violate(violation{kind: "a request with side effects reaches a second server", detail: detail}, r)
+			ck.violate(violation{kind: "a request with side effects reaches a second server", detail: detail}, r)
 		}
 	}
 }

@@ -106,12 +106,12 @@ func (e *engine) spreadsList() bool {
 // mayLackShare reports whether a request may have left its conversation's server because its proxy Pod had no slot
 // there. A Pod's queue has only its share of a server's slots, and a request waits for one of them only briefly. While
 // the old Pods still have slots, one earlier request can use up a new Pod's share. docs/queue.md states this exception.
-func (j *judge) mayLackShare(r *request, server *engine) bool {
-	if j.NoQueue {
+func (ck *checker) mayLackShare(r *request, server *engine) bool {
+	if ck.NoQueue {
 		return false
 	}
-	hasSmallShare := r.sent >= j.gatewayRestart && r.sent < j.gatewayRestart+preStop+sharesMove
-	for other := range j.requests {
+	hasSmallShare := r.sent >= ck.gatewayRestart && r.sent < ck.gatewayRestart+preStop+rebalanceTime
+	for other := range ck.requests {
 		if hasSmallShare && other.number < r.number && other.pod == r.pod && other.closed >= r.sent && other.promptAt == server {
 			return true
 		}
@@ -122,12 +122,12 @@ func (j *judge) mayLackShare(r *request, server *engine) bool {
 // mayExpectBurst reports whether a request's proxy Pod had to assume that the server was full. A Pod cannot yet know
 // what its peers have just sent, so it assumes that each peer has sent the server as much as it has itself. Otherwise,
 // a burst would overfill that server. docs/load-balancing.md states this exception.
-func (j *judge) mayExpectBurst(r *request, server *engine) bool {
+func (ck *checker) mayExpectBurst(r *request, server *engine) bool {
 	if r.paired > 0 { // A prefill server has no slots to overfill.
 		return false
 	}
 	open, justSent := 0, 0
-	for other := range j.requests {
+	for other := range ck.requests {
 		if other == r || other.promptAt != server || other.promptArrived > r.sent || other.closed < r.sent {
 			continue
 		}
@@ -136,25 +136,25 @@ func (j *judge) mayExpectBurst(r *request, server *engine) bool {
 			justSent += other.sequences()
 		}
 	}
-	return justSent > 0 && open+j.peersAt[r.sent]*justSent >= server.Slots
+	return justSent > 0 && open+ck.peersAt[r.sent]*justSent >= server.Slots
 }
 
-func (j *judge) mayLeave(r *request, server *engine) bool {
-	return leavesBusyServer.Applies(j.wasBusyFor(r, server)) ||
-		leavesSmallShare.Applies(j.mayLackShare(r, server)) ||
-		leavesExpectedBurst.Applies(j.mayExpectBurst(r, server))
+func (ck *checker) mayLeave(r *request, server *engine) bool {
+	return leavesBusyServer.Applies(ck.wasBusyFor(r, server)) ||
+		leavesSmallShare.Applies(ck.mayLackShare(r, server)) ||
+		leavesExpectedBurst.Applies(ck.mayExpectBurst(r, server))
 }
 
 // conversationsKeepTheirServer checks that conversations stay on their server while the Gateway restarts. A
 // conversation may leave a busy server, as docs/load-balancing.md states. A proxy Pod learns that a prefill has
 // finished only when it receives the first token, so the server must also have been free a moment earlier.
-func (j *judge) conversationsKeepTheirServer() {
-	if j.gatewayRestart == 0 {
+func (ck *checker) conversationsKeepTheirServer() {
+	if ck.gatewayRestart == 0 {
 		return
 	}
 	latest, afterRestart := map[string]*request{}, 0
-	for r := range j.requests {
-		if r.Name != conversationClient || r.result.outcome != answered || r.promptAt == nil {
+	for r := range ck.requests {
+		if r.Name != conversationClient || r.result.outcome != completed || r.promptAt == nil {
 			continue
 		}
 		earlier := latest[r.topic]
@@ -165,19 +165,19 @@ func (j *judge) conversationsKeepTheirServer() {
 		if earlier.pod < planes && r.pod >= planes {
 			afterRestart++
 		}
-		if r.promptAt != earlier.promptAt && !j.mayLeave(r, earlier.promptAt) {
+		if r.promptAt != earlier.promptAt && !ck.mayLeave(r, earlier.promptAt) {
 			detail := fmt.Sprintf("%v reaches %s, and its previous turn reached %s", r, r.promptAt.name, earlier.promptAt.name)
-			j.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
+			ck.violate(violation{kind: "a conversation leaves a free server", detail: detail}, r)
 		}
 	}
-	if afterRestart == 0 && !conversationsAreRejected.Applies(slices.ContainsFunc(j.callsOf(conversationClient), j.wasDelayedByAuditLog)) {
-		j.violate(violation{kind: "no conversation continues through a new proxy Pod"}, nil)
+	if afterRestart == 0 && !conversationsAreRejected.Applies(slices.ContainsFunc(ck.callsOf(conversationClient), ck.wasDelayedByAuditLog)) {
+		ck.violate(violation{kind: "no conversation continues through a new proxy Pod"}, nil)
 	}
 }
 
-func (j *judge) wasBusyFor(r *request, server *engine) bool {
+func (ck *checker) wasBusyFor(r *request, server *engine) bool {
 	for at := r.sent - step; at <= r.promptArrived; at += step {
-		if j.wasBusy[serverStep{server, at}] {
+		if ck.wasBusy[serverStep{server, at}] {
 			return true
 		}
 	}

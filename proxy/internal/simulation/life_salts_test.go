@@ -62,9 +62,9 @@ func isSaltOfTenant(salt string) bool { return strings.HasPrefix(salt, "tenant-"
 // cacheOwner contains everything that must be equal for two requests to share a prefix cache.
 type cacheOwner struct{ client, user, ownSalt string }
 
-func (j *judge) cacheOwnerOf(r *request) cacheOwner {
+func (ck *checker) cacheOwnerOf(r *request) cacheOwner {
 	owner := cacheOwner{client: r.Name, ownSalt: r.ownSalt()}
-	if j.CacheIsolation == tokenpolicy.IsolateUsers {
+	if ck.CacheIsolation == tokenpolicy.IsolateUsers {
 		owner.user = r.sender().user
 	}
 	return owner
@@ -72,13 +72,13 @@ func (j *judge) cacheOwnerOf(r *request) cacheOwner {
 
 // saltsHaveOneOwner checks that each cache salt belongs to one cacheOwner, and that each owner has one salt. It covers
 // all proxy Pods, and all servers, roles and models that a request has reached.
-func (j *judge) saltsHaveOneOwner() {
-	if j.CacheIsolation == "" {
+func (ck *checker) saltsHaveOneOwner() {
+	if ck.CacheIsolation == "" {
 		return
 	}
 	owners, salts := map[string]cacheOwner{}, map[cacheOwner]string{}
-	for r := range j.requests {
-		owner := j.cacheOwnerOf(r)
+	for r := range ck.requests {
+		owner := ck.cacheOwnerOf(r)
 		for _, sent := range r.salts {
 			other, isUsed := owners[sent.value]
 			var kind string
@@ -103,7 +103,7 @@ func (j *judge) saltsHaveOneOwner() {
 				owners[sent.value], salts[owner] = owner, sent.value
 			}
 			if kind != "" {
-				j.violate(violation{kind: kind, detail: fmt.Sprintf("%v reaches %s with the salt %q", r, sent.to.name, sent.value)}, r)
+				ck.violate(violation{kind: kind, detail: fmt.Sprintf("%v reaches %s with the salt %q", r, sent.to.name, sent.value)}, r)
 			}
 		}
 	}

@@ -126,7 +126,7 @@ type record struct {
 	ledger  ledger
 	afterwards
 	// aliasMembersWereServing contains the result of aliasMembersAreServing for each step.
-	sharersWereServing map[time.Duration]bool
+	aliasMembersWereServing map[time.Duration]bool
 	// lastRouted is the last time at which the proxy Pods could route requests to each engine, by IP address.
 	lastRouted map[string]time.Duration
 	// oldVacancies contains the old server that has been free the longest, for each step in which the rollout is held.
@@ -143,7 +143,7 @@ func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *
 // runAndThen runs the test case until the ordinary clients' calls have ended or are considered to hang. It then
 // disconnects all clients, and calls then while the simulation is still running.
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
-	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
+	r := &record{setup: l.setup(), neglect: newNeglect(), aliasMembersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
 	r.lastRouted, r.wasBusy = map[string]time.Duration{}, map[serverStep]bool{}
 	r.peersAt = map[time.Duration]int{}
 	s := &scenario{Duration: r.duration, Models: slices.Concat(r.models, r.neighbors), SharesPrompts: true, KeepsUsage: true, auditSettings: r.auditSettings}
@@ -161,7 +161,7 @@ func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 			w.settled(func() {
 				r.neglect.watch(r.ownDeployments(), w.now)
 				r.watchOldServers(d, w.now)
-				r.sharersWereServing[w.now] = w.sharersAreServing()
+				r.aliasMembersWereServing[w.now] = w.aliasMembersAreServing()
 				r.noteRoutedEngines(w)
 				r.noteBusyServers(w)
 				d.forgetChecked()
@@ -193,12 +193,12 @@ func (r *record) openCalls() (open []*call) {
 			open = append(open, caller.active...)
 		}
 	}
-	return slices.DeleteFunc(open, (*call).hasNoStandIn)
+	return slices.DeleteFunc(open, (*call).lacksUsableFallback)
 }
 
 // modelsTriedBy returns the models for which a request may have waited, according to the access log.
-func (r *record) modelsTriedBy(try *request) (tried []*model) {
-	for _, line := range r.world.log.lines[try.number] {
+func (r *record) modelsTriedBy(attempt *request) (tried []*model) {
+	for _, line := range r.world.log.lines[attempt.number] {
 		for _, m := range r.models {
 			if !m.IsStopped && (line.Cluster == m.backendName() || strings.Contains(line.Fallback, m.backendName())) {
 				tried = append(tried, m)

@@ -11,10 +11,10 @@ const maxOvertakingInQueue, maxOvertakingInBuffer = 10 * time.Second, 30 * time.
 
 // noRequestStarves checks that no request is overtaken by a much later request of the same client. No priority or
 // fairness rule separates the requests of one client.
-func (j *judge) noRequestStarves() {
-	for r := range j.requests {
+func (ck *checker) noRequestStarves() {
+	for r := range ck.requests {
 		// If a request has tried several models, the access log does not show when it waited for which model.
-		tried := j.modelsTriedBy(r)
+		tried := ck.modelsTriedBy(r)
 		if waitedForSeveralModels.Applies(len(tried) > 1) || len(tried) == 0 {
 			continue
 		}
@@ -22,22 +22,22 @@ func (j *judge) noRequestStarves() {
 		if tried[0].NoQueue {
 			limit = maxOvertakingInBuffer
 		}
-		later := j.lastToOvertake(r, tried[0])
+		later := ck.lastToOvertake(r, tried[0])
 		if later != nil && later.sent-r.sent > limit+step {
 			detail := fmt.Sprintf("%v, sent at %v, reached an engine before %v, sent at %v", later, later.sent, r, r.sent)
-			j.violate(violation{kind: "a request starves", detail: detail}, r)
+			ck.violate(violation{kind: "a request starves", detail: detail}, r)
 		}
 	}
 }
 
 // lastToOvertake returns the latest request of the same client and proxy Pod that reached the model m while r was still
 // waiting for it, or nil.
-func (j *judge) lastToOvertake(r *request, m *model) (last *request) {
+func (ck *checker) lastToOvertake(r *request, m *model) (last *request) {
 	// For a prompt list, the log has the sum of the waits of all parts, so cap the wait at the arrival of the first
 	// part.
-	queued := time.Duration(j.world.log.lines[r.number][0].QueueDuration * float64(time.Second))
+	queued := time.Duration(ck.world.log.lines[r.number][0].QueueDuration * float64(time.Second))
 	waitedUntil := min(r.sent+queued, r.closed, cmp.Or(r.reached, r.closed))
-	for other := range j.requests {
+	for other := range ck.requests {
 		isLater := other.Name == r.Name && other.plane == r.plane && other.sent > r.sent
 		if isLater && len(other.engines) > 0 && other.engines[0].model == m && other.reached < waitedUntil {
 			last = other

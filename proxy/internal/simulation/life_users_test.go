@@ -69,38 +69,38 @@ func (m *model) keysOfUsers(c *client) (keys []tokenpolicy.Key) {
 	return keys
 }
 
-func (j *judge) namesReachNoEngine() {
-	if j.world.engineGotUser.Load() {
-		j.violate(violation{kind: "an engine or a provider has got the header that names a user"}, nil)
+func (ck *checker) namesReachNoEngine() {
+	if ck.world.engineGotUser.Load() {
+		ck.violate(violation{kind: "an engine or a provider has got the header that names a user"}, nil)
 	}
 }
 
 // usersHaveTheirOwnBudgets checks that a user's budget stops that user, and only that user. It checks each proxy Pod
 // separately, because the simulated Pods do not share usage through Valkey.
-func (j *judge) usersHaveTheirOwnBudgets() {
-	for r := range j.requests {
-		for _, line := range j.world.log.lines[r.number] {
+func (ck *checker) usersHaveTheirOwnBudgets() {
+	for r := range ck.requests {
+		for _, line := range ck.world.log.lines[r.number] {
 			var kind string
 			hasBudget := r.UserBudgetTokens > 0 && r.sender().user != ""
 			wasStopped := strings.Contains(line.Limit, "for the user")
 			switch {
-			case wasStopped && (!hasBudget || j.spentByUser(r, func(o *request) bool { return o.sent <= r.closed }) < r.UserBudgetTokens):
+			case wasStopped && (!hasBudget || ck.spentByUser(r, func(o *request) bool { return o.sent <= r.closed }) < r.UserBudgetTokens):
 				kind = "a user is stopped for what others have spent"
-			case hasBudget && r.delivered > 0 && j.spentByUser(r, func(o *request) bool { return o.closed+step < r.sent }) >= r.UserBudgetTokens:
+			case hasBudget && r.delivered > 0 && ck.spentByUser(r, func(o *request) bool { return o.closed+step < r.sent }) >= r.UserBudgetTokens:
 				kind = "a user avoids a budget that is spent"
 			default:
 				continue
 			}
-			j.violate(violation{kind: kind, detail: fmt.Sprintf("%v is from %+v", r, r.sender())}, r)
+			ck.violate(violation{kind: kind, detail: fmt.Sprintf("%v is from %+v", r, r.sender())}, r)
 		}
 	}
 }
 
 // spentByUser adds up the tokens of the selected requests that have the same client, user and proxy Pod as r.
-func (j *judge) spentByUser(r *request, counts func(*request) bool) (tokens int) {
-	for o := range j.requests {
+func (ck *checker) spentByUser(r *request, counts func(*request) bool) (tokens int) {
+	for o := range ck.requests {
 		if o.Name == r.Name && o.pod == r.pod && o.sender().user == r.sender().user && counts(o) {
-			for _, line := range j.world.log.lines[o.number] {
+			for _, line := range ck.world.log.lines[o.number] {
 				tokens += int(line.InputTokens + line.OutputTokens)
 			}
 		}

@@ -33,11 +33,11 @@ func (s *setup) holdOnAllErrors() {
 
 // oldVersionResponds checks that a request that fails at the bad version is still served, unless an exception applies.
 // It needs no control run, because this scenario keeps a healthy old server until the end.
-func (j *judge) oldVersionAnswers() {
-	for r := range j.requests {
+func (ck *checker) oldVersionResponds() {
+	for r := range ck.requests {
 		hasFailed := r.result.outcome == refused || r.result.outcome == broken
-		if hasFailed && r.metDefect && !notRetriedAtOldServer.Applies(r.failedWithSideEffects()) && !oldServerIsBusy.Applies(j.wasRefusedOnPurpose(r)) {
-			j.violate(violation{kind: "a request is lost beside an old server", detail: fmt.Sprintf("%v: %s", r, r.result.detail)}, r)
+		if hasFailed && r.metDefect && !notRetriedAtOldServer.Applies(r.failedWithSideEffects()) && !oldServerIsBusy.Applies(ck.wasRefusedOnPurpose(r)) {
+			ck.violate(violation{kind: "a request is lost beside an old server", detail: fmt.Sprintf("%v: %s", r, r.result.detail)}, r)
 		}
 	}
 }
@@ -48,7 +48,7 @@ func (r *record) watchOldServers(d *deployment, now time.Duration) {
 	if !d.isHeld(now) {
 		return
 	}
-	vacant := r.neglect.withRoom
+	vacant := r.neglect.withFreeSlot
 	if onlyEmptyOldServers.Applies(!d.NoQueue || len(r.client("app").Planes) == planes || d.Ranks > 0) {
 		vacant = r.neglect.empty
 	}
@@ -56,17 +56,17 @@ func (r *record) watchOldServers(d *deployment, now time.Duration) {
 	r.oldVacancies[now] = vacancy{server, since}
 }
 
-func (j *judge) failedVersionComesLast() {
+func (ck *checker) failedVersionComesLast() {
 	// A decode slot is assigned before its request arrives there, so the old server must stay free for a while.
 	const prefillTime = time.Second
-	for r := range j.requests {
-		if !j.isHeldAt(r.sent) {
+	for r := range ck.requests {
+		if !ck.isHeldAt(r.sent) {
 			continue
 		}
 		for _, arrival := range r.atBadVersion {
-			if v := j.oldVacancies[arrival+prefillTime]; v.server != nil && v.since < r.sent-step {
+			if v := ck.oldVacancies[arrival+prefillTime]; v.server != nil && v.since < r.sent-step {
 				detail := fmt.Sprintf("%v is there at %v, and %s has had room since %v", r, arrival, v.server.name, v.since)
-				j.violate(violation{kind: "the failed version gets a request beside an old server with room", detail: detail}, r)
+				ck.violate(violation{kind: "the failed version gets a request beside an old server with room", detail: detail}, r)
 			}
 		}
 	}
@@ -77,22 +77,22 @@ func (r *record) isHeldAt(now time.Duration) bool {
 	return isHeld
 }
 
-func (j *judge) onlyBadVersionsAreBlamed() {
-	for _, d := range j.world.deployments {
+func (ck *checker) onlyBadVersionsAreBlamed() {
+	for _, d := range ck.world.deployments {
 		if d.isBlamed && d.Defect.Status == 0 {
-			j.violate(violation{kind: "a good version is blamed", detail: "a data plane reports a contradiction of " + d.name()}, nil)
+			ck.violate(violation{kind: "a good version is blamed", detail: "a data plane reports a contradiction of " + d.name()}, nil)
 		}
 	}
 }
 
 // badVersionsAreHeld checks that a rollout is held once the new version has failed three times the minimum number of
 // requests that a hold requires. The last requests do not count, because they are reported too late.
-func (j *judge) badVersionsAreHeld() {
+func (ck *checker) badVersionsAreHeld() {
 	const plenty = 15
-	contradictions := slices.DeleteFunc(slices.Collect(j.requests), func(r *request) bool {
-		return !r.metDefect || r.result.outcome != answered || reportedTooLate.Applies(r.sent > j.duration-sharesMove)
+	newVersionFailures := slices.DeleteFunc(slices.Collect(ck.requests), func(r *request) bool {
+		return !r.metDefect || r.result.outcome != completed || reportedTooLate.Applies(r.sent > ck.duration-rebalanceTime)
 	})
-	if len(contradictions) >= plenty && j.world.deployments[0].evidence == nil {
-		j.violate(violation{kind: "a bad version is not held", detail: fmt.Sprintf("it has failed %d requests", len(contradictions))}, nil)
+	if len(newVersionFailures) >= plenty && ck.world.deployments[0].evidence == nil {
+		ck.violate(violation{kind: "a bad version is not held", detail: fmt.Sprintf("it has failed %d requests", len(newVersionFailures))}, nil)
 	}
 }

@@ -48,35 +48,35 @@ func (s *setup) loadedSince() time.Duration {
 
 // bystandersDoNotStarve checks that an overload does not increase the ordinary clients' median wait by more than
 // maxExtraWait. It applies only with a queue, because an engine serves requests in their order of arrival.
-func (j *judge) bystandersGetTheirTurn() {
-	if !j.life.trouble.isLoad || noTurnWithoutQueue.Applies(!j.life.has(queueFeature)) {
+func (ck *checker) bystandersDoNotStarve() {
+	if !ck.life.trouble.isLoad || noFairnessWithoutQueue.Applies(!ck.life.has(queueFeature)) {
 		return
 	}
-	twin := sync.OnceValue(func() *record { return life{j.life.seed, noTrouble, j.life.features}.run(j.t) })
-	for _, c := range j.bystanders {
-		if j.medianWait(j.loadedSince(), c) <= turnTime {
+	twin := sync.OnceValue(func() *record { return life{ck.life.seed, noTrouble, ck.life.features}.run(ck.t) })
+	for _, c := range ck.bystanders {
+		if ck.medianWait(ck.loadedSince(), c) <= maxExtraWait {
 			continue
 		}
-		wait := j.medianWaitBehindLoad(c)
-		if usual := twin().medianWait(j.troubleBegins, c); wait > usual+turnTime {
+		wait := ck.medianWaitBehindLoad(c)
+		if usual := twin().medianWait(ck.troubleBegins, c); wait > usual+maxExtraWait {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the trouble", c.Name, wait, usual)
-			calls := j.callsOf(c.Name)
-			j.violate(violation{kind: "a bystander waits behind a load", detail: detail}, calls[len(calls)-1].last)
+			calls := ck.callsOf(c.Name)
+			ck.violate(violation{kind: "a bystander waits behind a load", detail: detail}, calls[len(calls)-1].last)
 		}
 	}
 }
 
 // medianWaitBehindLoad returns a client's median time to first token during an overload. It subtracts maxExtraWait from
 // each long wait that was mostly spent behind other ordinary clients.
-func (j *judge) medianWaitBehindLoad(of *client) time.Duration {
+func (ck *checker) medianWaitBehindLoad(of *client) time.Duration {
 	var waits []time.Duration
-	for _, c := range j.callsOf(of.Name) {
-		if c.began < j.loadedSince() || j.wasDelayedByAuditLog(c) {
+	for _, c := range ck.callsOf(of.Name) {
+		if c.began < ck.loadedSince() || ck.wasDelayedByAuditLog(c) {
 			continue
 		}
 		wait := c.wait()
-		if behindOtherBystanders.Applies(wait > turnTime && j.hasWaitedForBystanders(c.last)) {
-			wait -= turnTime
+		if behindOtherBystanders.Applies(wait > maxExtraWait && ck.hasWaitedForBystanders(c.last)) {
+			wait -= maxExtraWait
 		}
 		waits = append(waits, wait)
 	}
@@ -87,14 +87,14 @@ func (j *judge) medianWaitBehindLoad(of *client) time.Duration {
 // while the request waited. As docs/queue.md states, each proxy Pod is fair only within its own share of the slots.
 // That share can be as small as three slots of a canary. One round through all clients then takes several responses,
 // although the overload is served only once per round.
-func (j *judge) hasWaitedForBystanders(r *request) bool {
+func (ck *checker) hasWaitedForBystanders(r *request) bool {
 	var ofBystanders, ofLoad int
-	for other := range j.requests {
+	for other := range ck.requests {
 		for _, job := range other.jobs {
 			wentFirst := other.plane == r.plane && job.arrived > r.sent && job.arrived < r.reached
 			switch {
 			case !wentFirst || job.engine.model != r.engines[0].model:
-			case slices.ContainsFunc(j.bystanders, func(c *client) bool { return c.Name == other.Name }):
+			case slices.ContainsFunc(ck.bystanders, func(c *client) bool { return c.Name == other.Name }):
 				ofBystanders += len(job.sequences)
 			default:
 				ofLoad += len(job.sequences)
@@ -104,24 +104,24 @@ func (j *judge) hasWaitedForBystanders(r *request) bool {
 	return ofBystanders > ofLoad
 }
 
-func (j *judge) idleClientChangesNothing() {
-	if !j.life.has(idleClientFeature) {
+func (ck *checker) idleClientChangesNothing() {
+	if !ck.life.has(idleClientFeature) {
 		return
 	}
-	twin := sync.OnceValue(func() *record { return j.life.without(idleClientFeature).run(j.t) })
-	for _, c := range j.bystanders {
-		wait := j.medianWait(j.loadedSince(), c)
-		if wait <= waitMargin || tooFewCallsToJudge.Applies(len(j.waits(j.loadedSince(), c)) < leastCalls) {
+	twin := sync.OnceValue(func() *record { return ck.life.without(idleClientFeature).run(ck.t) })
+	for _, c := range ck.bystanders {
+		wait := ck.medianWait(ck.loadedSince(), c)
+		if wait <= waitMargin || tooFewCallsForMedian.Applies(len(ck.waits(ck.loadedSince(), c)) < leastCalls) {
 			continue
 		}
-		usual := twin().medianWait(j.loadedSince(), c)
+		usual := twin().medianWait(ck.loadedSince(), c)
 		isLonger := wait > usual+waitMargin && wait.Seconds() > waitFactor*usual.Seconds()
 		// With the race detector, the control run also differs in the order of its events. In a flood, that order alone
 		// moves the median of a few calls by more than the margin, but within the range of their waits.
-		isChance := hasRaceDetector && slices.ContainsFunc(twin().waits(j.loadedSince(), c), func(w time.Duration) bool { return w >= wait })
+		isChance := hasRaceDetector && slices.ContainsFunc(twin().waits(ck.loadedSince(), c), func(w time.Duration) bool { return w >= wait })
 		if isLonger && !orderDiffersInRace.Applies(isChance) {
 			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the idle client", c.Name, wait, usual)
-			j.violate(violation{kind: "others wait longer", detail: detail}, nil)
+			ck.violate(violation{kind: "others wait longer", detail: detail}, nil)
 		}
 	}
 }

@@ -67,12 +67,12 @@ func (d *deployment) lostWorkers(now time.Duration) *balancing.LostWorkers {
 
 // noRequestWaitsForLostWorker checks that requests at a replica with a lost worker end within rescueTime after the loss
 // is known. It skips background responses, which have no open request that the proxy could end.
-func (j *judge) noRequestWaitsForLostWorker() {
-	lost := j.world.deployments[0].withoutWorker
-	for r := range j.requests {
+func (ck *checker) noRequestWaitsForLostWorker() {
+	lost := ck.world.deployments[0].withoutWorker
+	for r := range ck.requests {
 		hasMetLoss := lost != nil && slices.ContainsFunc(r.seenBy, func(e *engine) bool { return e.ip == lost.ip })
-		if hasMetLoss && !backgroundAtLostNode.Applies(r.InBackground) && r.closed > max(r.sent, j.WorkerLoss.known())+rescueTime {
-			j.violate(violation{kind: "a request waits for a lost worker", detail: fmt.Sprintf("%v is open until %v", r, r.closed)}, r)
+		if hasMetLoss && !backgroundAtLostNode.Applies(r.InBackground) && r.closed > max(r.sent, ck.WorkerLoss.known())+rescueTime {
+			ck.violate(violation{kind: "a request waits for a lost worker", detail: fmt.Sprintf("%v is open until %v", r, r.closed)}, r)
 		}
 	}
 }

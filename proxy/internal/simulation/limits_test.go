@@ -66,7 +66,7 @@ func (r *request) reservation() int {
 // cost returns the most tokens that the proxy may charge for the request. For a failed request, the proxy can only
 // charge its estimate.
 func (r *request) cost() int {
-	if r.delivered > 0 && r.result != nil && r.result.outcome != answered {
+	if r.delivered > 0 && r.result != nil && r.result.outcome != completed {
 		return r.reservation()
 	}
 	return r.delivered * (r.mostPromptTokens() + r.tokens)

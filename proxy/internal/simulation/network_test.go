@@ -109,7 +109,7 @@ func (l *listener) cutConnections(err error) {
 	cut := slices.DeleteFunc(slices.Clone(l.pipes), (*pipe).isClosed)
 	go func() {
 		for _, p := range cut {
-			l.order.pass(l.order.placeOf(l.address))
+			l.order.pass(l.order.positionOf(l.address))
 			p.update(func() {})
 		}
 	}()

@@ -39,9 +39,9 @@ func TestOrdinaryDays(t *testing.T) {
 			for n := range *runsOfADay {
 				all.add(t, d, *firstSeed+n)
 			}
-			v := all.judge(d)
+			v := all.compare(d)
 			t.Logf("%d runs: %s", len(all.withRules), strings.Join(v.figures, "; "))
-			for _, text := range v.faults {
+			for _, text := range v.failures {
 				t.Error(text)
 			}
 		})
@@ -88,13 +88,13 @@ func (all *twins) add(t *testing.T, d day, seed uint64) {
 }
 
 // verdict contains the measurements of a workload, and the expectations that it has failed.
-type verdict struct{ figures, faults []string }
+type verdict struct{ figures, failures []string }
 
 // limit records a measurement next to its value in the control run (twin), and records a failure if got exceeds most.
 func (v *verdict) limit(what string, got, twin, most float64) {
 	v.figures = append(v.figures, fmt.Sprintf("%s %.4g (twin %.4g)", what, got, twin))
 	if got > most {
-		v.faults = append(v.faults, fmt.Sprintf("%s: %.4g, against %.4g in the twin; want at most %.4g", what, got, twin, most))
+		v.failures = append(v.failures, fmt.Sprintf("%s: %.4g, against %.4g in the twin; want at most %.4g", what, got, twin, most))
 	}
 }
 
@@ -115,9 +115,9 @@ func (v *verdict) limitWaits(what string, got, twin runs, since time.Duration, w
 	}
 }
 
-func (all *twins) judge(d day) (v verdict) {
+func (all *twins) compare(d day) (v verdict) {
 	if failed := all.withRules.failures(); len(failed) > 0 {
-		v.faults = append(v.faults, fmt.Sprintf("%d calls fail, and %d without the rules; the last: %s",
+		v.failures = append(v.failures, fmt.Sprintf("%d calls fail, and %d without the rules; the last: %s",
 			len(failed), len(all.withoutRules.failures()), failed[len(failed)-1]))
 	}
 	withBacklog := ""
@@ -129,7 +129,7 @@ func (all *twins) judge(d day) (v verdict) {
 	if got, twin := hours(all.withRules), hours(all.withoutRules); !d.needsReplicas {
 		v.limit("replicas", got, twin, maxHoursCost*twin)
 	} else if got <= twin {
-		v.faults = append(v.faults, "the job has got no further replica")
+		v.failures = append(v.failures, "the job has got no further replica")
 	}
 	if d.hasOnlyLists {
 		got, twin := all.withRules.meanDuration(), all.withoutQueue.meanDuration()
@@ -149,7 +149,7 @@ func (v *verdict) expectNoTrace(got, twin runs, since time.Duration) {
 	v.limit("needed replicas afterwards", got.mean(since, since+traceTime, needed), twinNeeded, max(maxTrace*twinNeeded, twinNeeded+1))
 	slots := func(s scaling) int { return s.size.Slots }
 	if size, twinSize := got.mean(since, since+traceTime, slots), twin.mean(since, since+traceTime, slots); maxTrace*size < twinSize {
-		v.faults = append(v.faults, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
+		v.failures = append(v.failures, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
 	}
 	v.limitWaits("waiting afterwards", got, twin, since, "")
 	v.expectOrder(got, since)
@@ -158,7 +158,7 @@ func (v *verdict) expectNoTrace(got, twin runs, since time.Duration) {
 func (v *verdict) expectOrder(got runs, since time.Duration) {
 	for _, w := range got {
 		if r := w.firstOvertaken(since); r != nil {
-			v.faults = append(v.faults, fmt.Sprintf("%v was sent at %v, and a later request of its client has gone first", r, r.sent))
+			v.failures = append(v.failures, fmt.Sprintf("%v was sent at %v, and a later request of its client has gone first", r, r.sent))
 		}
 	}
 }

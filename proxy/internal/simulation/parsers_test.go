@@ -130,7 +130,7 @@ func (r *request) parse(body string, err error) *result {
 	for _, tokens := range read.tokensBySequence {
 		r.receivedTokens += tokens
 	}
-	outcome := &result{outcome: answered}
+	outcome := &result{outcome: completed}
 	switch {
 	case read.failure != "":
 		outcome = refusal([]byte(read.failure))
@@ -182,7 +182,7 @@ func (r *reading) add(e event) {
 	}
 	r.countTokens(kind, data)
 	if model := cmp.Or(data.Get("model").Str, data.Get("response.model").Str, data.Get("message.model").Str); model != "" {
-		r.told.body = append(r.told.body, model)
+		r.reported.body = append(r.reported.body, model)
 	}
 	r.hasEnded = r.hasEnded || !r.Stream || kind == "response.completed" || kind == "message_stop" || data.Get("done").Bool()
 	r.hasUsage = r.hasUsage || data.Get("usage").IsObject()

@@ -113,11 +113,11 @@ func limitOf(body map[string]gjson.Result) int {
 // spread creates the jobs for a request's sequences on the given ranks. Like vLLM, it assigns each sequence to the
 // least busy rank.
 func spread(ranks []*engine, r *request, prompts []prompt) (jobs []*job) {
-	room := 0
+	bufferSize := 0
 	for _, p := range prompts {
-		room += p.answerTokens
+		bufferSize += p.outputTokens
 	}
-	output := make(chan tokens, room)
+	output := make(chan tokens, bufferSize)
 	if len(ranks) == 1 {
 		return []*job{ranks[0].add(r, prompts, 0, output)}
 	}

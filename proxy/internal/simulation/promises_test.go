@@ -9,7 +9,7 @@ import (
 
 const (
 	// rebalanceTime is how long the proxy Pods may take to redistribute the slots among themselves.
-	sharesMove = 5 * time.Second
+	rebalanceTime = 5 * time.Second
 	// preferencePerByte is how long a request waits for the server that has cached its prompt: one second for each 4
 	// KB.
 	preferencePerByte = time.Second / 4000
@@ -22,10 +22,10 @@ var promises = []struct {
 	name  string
 	check func(moment) error
 }{
-	{"no slot is lost", withQueue(outsideTrials(noSlotIsLost))},
+	{"no slot is lost", withQueue(outsideIsolation(noSlotIsLost))},
 	{"no slot is given twice", withQueue(noSlotIsGivenTwice)},
 	{"no healthy engine idles while a request waits", withQueue(noEngineIdles)},
-	{"no lower priority gets a slot that a higher one waits for", withQueue(outsideTrials(noLowerPriorityOvertakes))},
+	{"no lower priority gets a slot that a higher one waits for", withQueue(outsideIsolation(noLowerPriorityOvertakes))},
 	{"no request fails without a cause of its own", noRequestFailsWithoutCause},
 }
 
@@ -125,13 +125,13 @@ func noEngineIdles(m moment) error {
 			continue
 		}
 		allowed := step + m.preferenceTime()
-		hasAllSlots := m.throughout(sharesMove+allowed, func(c *census) bool { return c.open[1-plane] == 0 })
+		hasAllSlots := m.throughout(rebalanceTime+allowed, func(c *slotCounts) bool { return c.open[1-plane] == 0 })
 		if slotsMoveSlowly.Applies(!hasAllSlots) {
-			allowed += sharesMove
+			allowed += rebalanceTime
 		}
 		// While the other proxy Pod's demand keeps falling, some slots are always in transit between the Pods. This Pod
 		// must then at least be gaining slots.
-		standsStill := func(c *census) bool {
+		standsStill := func(c *slotCounts) bool {
 			return c.neglected[plane] != nil && c.placedBy(plane) >= m.latest().placedBy(plane) && !dueToOtherPlane.Applies(c.isOutranked(plane))
 		}
 		isTooLong := m.throughout(allowed, standsStill)
@@ -145,7 +145,7 @@ func noEngineIdles(m moment) error {
 
 // isOutranked reports whether a free slot is owed to a higher priority that waits in the other proxy Pod. noEngineIdles
 // then checks that Pod instead.
-func (c *census) isOutranked(plane int) bool {
+func (c *slotCounts) isOutranked(plane int) bool {
 	return c.neglected[1-plane] != nil && slices.ContainsFunc(c.waiting, func(other *request) bool {
 		return other.plane != plane && other.Priority > c.neglected[plane].Priority
 	})
@@ -200,7 +200,7 @@ func (m moment) wasKnownToWait(r *request, plane int) bool {
 		return false
 	}
 	held := m.latest().held[r.plane][r.Priority]
-	return !peerDemandIsTooNew.Applies(!m.throughout(sharesMove, func(c *census) bool { return c.demand[r.plane][r.Priority] > held }))
+	return !peerDemandIsTooNew.Applies(!m.throughout(rebalanceTime, func(c *slotCounts) bool { return c.demand[r.plane][r.Priority] > held }))
 }
 
 func noRequestFailsWithoutCause(m moment) error {

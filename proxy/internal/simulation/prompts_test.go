@@ -62,7 +62,7 @@ type prompt struct {
 	// prefixes contains the hash and the length of the prompt up to the end of each message. The last entry covers the
 	// whole prompt.
 	prefixes     []prefix
-	answerTokens int
+	outputTokens int
 }
 
 type prefix struct {
@@ -76,15 +76,15 @@ var prefixSeed = maphash.MakeSeed()
 
 // readPrompts returns a prompt for each sequence of a request. Each sequence generates outputTokens tokens, unless its
 // prompt begins with stopAfter.
-func readPrompts(body map[string]gjson.Result, answerTokens int) (prompts []prompt) {
+func readPrompts(body map[string]gjson.Result, outputTokens int) (prompts []prompt) {
 	add := func(contents ...gjson.Result) {
-		p := readPrompt(body["cache_salt"].Str, contents, answerTokens)
+		p := readPrompt(body["cache_salt"].Str, contents, outputTokens)
 		for range max(1, body["n"].Int()) {
 			prompts = append(prompts, p)
 		}
 	}
-	for _, member := range []string{"messages", "input"} {
-		if messages := body[member]; messages.Exists() {
+	for _, field := range []string{"messages", "input"} {
+		if messages := body[field]; messages.Exists() {
 			add(messages.Get("#.content").Array()...)
 		}
 	}
@@ -94,8 +94,8 @@ func readPrompts(body map[string]gjson.Result, answerTokens int) (prompts []prom
 	return prompts
 }
 
-func readPrompt(salt string, contents []gjson.Result, answerTokens int) prompt {
-	p, size := prompt{answerTokens: answerTokens}, 0
+func readPrompt(salt string, contents []gjson.Result, outputTokens int) prompt {
+	p, size := prompt{outputTokens: outputTokens}, 0
 	var hash maphash.Hash
 	hash.SetSeed(prefixSeed)
 	_, _ = hash.WriteString(salt) // Writing to a hash never fails.
@@ -109,7 +109,7 @@ func readPrompt(salt string, contents []gjson.Result, answerTokens int) prompt {
 	}
 	if rest, stops := strings.CutPrefix(contents[0].Str, stopAfter); stops {
 		number, _, _ := strings.Cut(rest, " ")
-		p.answerTokens = must(strconv.Atoi(number))
+		p.outputTokens = must(strconv.Atoi(number))
 	}
 	return p
 }

@@ -62,11 +62,11 @@ const isQuarantined, reachesEngine = "quarantined", "reaches an engine"
 // crasherOutcomes returns the outcomes of the crashing requests that a proxy Pod received in a period, without
 // consecutive duplicates.
 func (r *record) crasherOutcomes(plane int, in period) (outcomes []string) {
-	for try := range r.requests {
-		lines := r.world.log.lines[try.number]
+	for attempt := range r.requests {
+		lines := r.world.log.lines[attempt.number]
 		switch {
-		case !try.CrashesEngines || try.plane != plane || !in.contains(try.sent):
-		case len(try.seenBy) > 0:
+		case !attempt.CrashesEngines || attempt.plane != plane || !in.contains(attempt.sent):
+		case len(attempt.seenBy) > 0:
 			outcomes = append(outcomes, reachesEngine)
 		case len(lines) > 0 && lines[0].Status == http.StatusUnprocessableEntity:
 			outcomes = append(outcomes, isQuarantined)

@@ -45,7 +45,7 @@ func randomScenario(r *rand.Rand) *scenario {
 		flood.From = f.Until + recoveryTime - probeTime
 	}
 	m.Clients = append(m.Clients, flood)
-	s := &scenario{Duration: flood.From + probeTime + sharesMove + time.Second, FollowsEjections: true}
+	s := &scenario{Duration: flood.From + probeTime + rebalanceTime + time.Second, FollowsEjections: true}
 
 	// The other team's model is slow or still loading, and its requests can fill the memory for request bodies.
 	neighbour := &client{Name: "neighbour", Planes: bothPlanes, From: seconds(r, 0, 10), AtOnce: 40, Tokens: 100}

@@ -59,7 +59,7 @@ type request struct {
 	// that call.
 	receipts []receipt
 	bodySize int
-	told     told
+	reported reportedModels
 	// receivedTokens is how many tokens the client has read from the response.
 	receivedTokens int
 	// salts contains the cache_salt of each call that an engine or a provider has received for the request.
@@ -80,7 +80,7 @@ type request struct {
 }
 
 // reportedModels contains the model names that a response reports in its header, its trailer and its body.
-type told struct {
+type reportedModels struct {
 	header, trailer string
 	body            []string
 }
@@ -100,10 +100,10 @@ func (r *request) undelivered() int {
 type outcome string
 
 const (
-	answered outcome = "is answered"
-	givenUp  outcome = "is given up"
-	refused  outcome = "is refused"
-	broken   outcome = "gets a broken answer"
+	completed outcome = "is answered"
+	givenUp   outcome = "is given up"
+	refused   outcome = "is refused"
+	broken    outcome = "gets a broken answer"
 )
 
 type result struct {
@@ -121,7 +121,7 @@ func (c *client) apiKey() string { return "sk-" + c.Name }
 
 // body returns the JSON body of the call's requests.
 func (c *call) body() []byte {
-	fields := object{"model": c.way().name, "stream": c.Stream}
+	fields := object{"model": c.target().name, "stream": c.Stream}
 	if c.Tenants > 0 {
 		fields["cache_salt"] = c.ownSalt()
 	}
@@ -179,13 +179,13 @@ func (r *request) exchange() *result {
 	// A rejection can arrive before the whole request is sent, so ignore write errors and rely on the response.
 	_, _ = fmt.Fprintf(r.conn, "POST %s %s\r\nHost: %s\r\n%s\r\nUser-Agent: %s\r\n%s: %d\r\nX-Request-Id: %d\r\n"+
 		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
-		r.api(), protocol, r.way().host, r.credentials(), userAgents[r.Parser], numberHeader, r.number, r.number, len(body), body)
+		r.api(), protocol, r.target().host, r.credentials(), userAgents[r.Parser], numberHeader, r.number, r.number, len(body), body)
 	response, err := http.ReadResponse(bufio.NewReader(in), nil)
 	if err != nil {
 		return failure(err)
 	}
 	result := r.readResponse(response, in)
-	r.told.header, r.told.trailer = response.Header.Get(modelrouting.RespondingModelHeader), response.Trailer.Get(modelrouting.RespondingModelHeader)
+	r.reported.header, r.reported.trailer = response.Header.Get(modelrouting.RespondingModelHeader), response.Trailer.Get(modelrouting.RespondingModelHeader)
 	return result
 }
 
@@ -199,7 +199,7 @@ func (r *request) readResponse(response *http.Response, in patientReader) *resul
 		text, err := io.ReadAll(response.Body)
 		return r.parse(string(text), err)
 	}
-	return r.readAnswer(response.Body)
+	return r.readWithoutParser(response.Body)
 }
 
 // patientReader reads from a connection, and times out after idleTimeout without data, or at the deadline. A zero value
@@ -236,7 +236,7 @@ func (r *request) readRefusal(response *http.Response) *result {
 	return refused
 }
 
-func (r *request) readAnswer(body io.Reader) *result {
+func (r *request) readWithoutParser(body io.Reader) *result {
 	var text bytes.Buffer
 	for {
 		n, err := io.CopyN(&text, body, readSize)
@@ -259,7 +259,7 @@ func (r *request) readAnswer(body io.Reader) *result {
 	if got != want {
 		return &result{outcome: broken, detail: fmt.Sprintf("%d tokens instead of %d", got, want)}
 	}
-	return &result{outcome: answered}
+	return &result{outcome: completed}
 }
 
 func refusal(body []byte) *result {

@@ -26,7 +26,7 @@ const (
 )
 
 // callTarget is the host to which a call is sent, and the model name that it asks for.
-type way struct{ host, name string }
+type callTarget struct{ host, name string }
 
 func (m *model) host() string {
 	if m.IsNeighbor {
@@ -37,33 +37,33 @@ func (m *model) host() string {
 
 // targets returns the targets among which the calls of the model's clients are divided evenly. A target that is listed
 // twice gets twice as many calls.
-func (m *model) ways() []way {
-	usual := way{m.host(), cmp.Or(m.Alias, m.name())}
-	var ways []way
+func (m *model) targets() []callTarget {
+	usual := callTarget{m.host(), cmp.Or(m.Alias, m.name())}
+	var targets []callTarget
 	if m.SharesHost || !m.Fallback {
-		ways = append(ways, usual, usual)
+		targets = append(targets, usual, usual)
 	}
 	if m.Fallback {
-		ways = append(ways, way{ownHost, usual.name})
+		targets = append(targets, callTarget{ownHost, usual.name})
 	}
 	if m.FormerName != "" {
-		ways = append(ways, way{m.host(), m.FormerName})
+		targets = append(targets, callTarget{m.host(), m.FormerName})
 	}
-	return ways
+	return targets
 }
 
 // target returns the host and the model name that the call uses. They are the same for all calls of a conversation.
-func (c *call) way() way {
-	ways := c.deployment.ways()
-	return cmp.Or(c.Way, ways[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(ways))])
+func (c *call) target() callTarget {
+	targets := c.deployment.targets()
+	return cmp.Or(c.Target, targets[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(targets))])
 }
 
 // ownTarget returns a host and a name that lead only to this model, as long as the model works.
-func (m *model) ownWay() way {
+func (m *model) ownTarget() callTarget {
 	if m.SharesHost {
-		return way{m.host(), m.name()}
+		return callTarget{m.host(), m.name()}
 	}
-	return m.ways()[0]
+	return m.targets()[0]
 }
 
 // addRoutes adds a model's routes to the configuration, with the filters that only those routes use.

@@ -60,8 +60,8 @@ type model struct {
 	PrefillDecode bool
 	// ScalesFromZero makes the model begin without engines, until a request activates it. LoadingTime overrides the
 	// simulation's loadingTime.
-	Sleeps      bool
-	LoadingTime time.Duration
+	ScalesFromZero bool
+	LoadingTime    time.Duration
 	// IsStopped is true if requests do not activate a model whose Engines is 0.
 	IsStopped bool
 	// ListsDraining keeps an engine that is being removed in the endpoints, marked as draining, until it has finished
@@ -186,7 +186,7 @@ type client struct {
 	// Planes lists the proxy Pods that the client connects to, by index. The default is the first Pod.
 	Planes []int
 	// Target overrides the host and the model name that the client would get from its model's targets.
-	Way way
+	Target callTarget
 
 	// From and Until limit when the client begins calls. The default is the whole scenario.
 	From, Until time.Duration

@@ -27,7 +27,7 @@ func (w *world) callsOf(t *testing.T, c *client) []*call {
 }
 
 // expectResponses checks that at least the given fraction of a client's calls succeed within the given time.
-func (w *world) expectAnswers(t *testing.T, c *client, share float64, within time.Duration) {
+func (w *world) expectResponses(t *testing.T, c *client, share float64, within time.Duration) {
 	t.Helper()
 	calls, inTime := w.callsOf(t, c), 0
 	for _, call := range calls {
@@ -52,8 +52,8 @@ func TestAListOfPromptsLeavesTheReserveFree(t *testing.T) {
 		list := &client{Name: "list", MaxOpenRequests: 1, AtOnce: 1, Prompts: 24, Tokens: 10, Stream: true}
 		chat := &client{Name: "chat", Priority: 1, Planes: planes, From: time.Second, Until: 20 * time.Second, PerSecond: 0.5, Tokens: 3}
 		w := runModel(t, 30*time.Second, &model{Engines: 1, Slots: 2, ReservedPercent: 50, Clients: []*client{list, chat}})
-		w.expectAnswers(t, chat, 1, 3*step)
-		w.expectAnswers(t, list, 1, 25*time.Second)
+		w.expectResponses(t, chat, 1, 3*step)
+		w.expectResponses(t, list, 1, 25*time.Second)
 	})
 }
 
@@ -62,7 +62,7 @@ func TestAListKeepsItsSlotsFromALowerPriorityBetweenItsParts(t *testing.T) {
 		list := &client{Name: "list", Priority: 1, AtOnce: 1, Prompts: 12, Tokens: 5, Stream: stream}
 		batch := &client{Name: "batch", Workers: 4, Tokens: 30}
 		w := runModel(t, 5*time.Second, &model{Engines: 1, Slots: 2, Clients: []*client{list, batch}})
-		w.expectAnswers(t, list, 1, 3*time.Second)
+		w.expectResponses(t, list, 1, 3*time.Second)
 	}
 }
 
@@ -70,8 +70,8 @@ func TestASlowReaderKeepsNoSlot(t *testing.T) {
 	slow := &client{Name: "slow", AtOnce: 2, Tokens: 20, Stream: true, ReadsSlowly: true}
 	chat := &client{Name: "chat", From: 3 * time.Second, AtOnce: 1, Tokens: 3}
 	w := runModel(t, 30*time.Second, &model{Engines: 1, Slots: 2, Clients: []*client{slow, chat}})
-	w.expectAnswers(t, chat, 1, 3*step)
-	w.expectAnswers(t, slow, 1, 30*time.Second)
+	w.expectResponses(t, chat, 1, 3*step)
+	w.expectResponses(t, slow, 1, 30*time.Second)
 }
 
 func TestAFrozenEngineTakesNoSlotsFromAHealthyOne(t *testing.T) {
@@ -90,7 +90,7 @@ func TestAnImpatientClientEjectsNoHealthyEngine(t *testing.T) {
 		{Name: "editor", From: 4 * time.Second, Until: 6 * time.Second, Workers: 1, Tokens: 30, Timeout: 600 * time.Millisecond},
 		after,
 	}})
-	w.expectAnswers(t, after, 1, 30*step)
+	w.expectResponses(t, after, 1, 30*step)
 }
 
 func TestPriorityHoldsAcrossDataPlanes(t *testing.T) {
@@ -101,12 +101,12 @@ func TestPriorityHoldsAcrossDataPlanes(t *testing.T) {
 	}})
 	lowest := 1.0
 	for _, c := range w.deployments[0].history {
-		if c.time >= floodBegins+sharesMove && c.time < w.Duration {
+		if c.time >= floodBegins+rebalanceTime && c.time < w.Duration {
 			chats, batch := c.placed[0][1], c.placed[1][0]
 			lowest = min(lowest, float64(chats)/float64(max(1, chats+batch)))
 		}
 	}
-	t.Logf("from %v after its flood begins, the higher priority has at least %.2f of the used slots", sharesMove, lowest)
+	t.Logf("from %v after its flood begins, the higher priority has at least %.2f of the used slots", rebalanceTime, lowest)
 	if lowest < 0.9 {
 		t.Error("want at least 0.9")
 	}
@@ -118,7 +118,7 @@ func TestTwoDataPlanesUseBothOfTwoSingleSlots(t *testing.T) {
 	w := runModel(t, 30*time.Second, &model{Engines: 2, Slots: 1, Clients: []*client{alice, bob}})
 	for _, call := range append(w.callsOf(t, alice), w.callsOf(t, bob)...) {
 		waited := call.ended - call.began - time.Duration(call.tokens)*step
-		if call.began > sharesMove && call.succeeded() && waited > 0 {
+		if call.began > rebalanceTime && call.succeeded() && waited > 0 {
 			t.Fatalf("%v has waited for %v at %v", call.last, waited, call.began)
 		}
 	}
@@ -135,14 +135,14 @@ func TestOverloadEndsWithItsBurst(t *testing.T) {
 		w := runModel(t, 45*time.Second, &model{Engines: 1, Slots: 8, Clients: []*client{
 			phase(6, 0, burstBegins), phase(16, burstBegins, burstEnds), phase(6, burstEnds, after.From), after, phase(6, after.Until, 0),
 		}})
-		w.expectAnswers(t, after, 0.95, 3*timeout+3*firstBackoff)
+		w.expectResponses(t, after, 0.95, 3*timeout+3*firstBackoff)
 	})
 }
 
 func TestReservationsDoNotUseUpALimit(t *testing.T) {
 	script := &client{Name: "script", AtOnce: 100, Tokens: 30, NoMaxTokens: true, Retries: 2}
 	w := runModel(t, 30*time.Second, &model{Engines: 1, Slots: 256, NoQueue: true, TokensPerMinute: 100_000, Clients: []*client{script}})
-	w.expectAnswers(t, script, 1, 30*time.Second)
+	w.expectResponses(t, script, 1, 30*time.Second)
 }
 
 func TestAWaitingBatchReservesNoTokens(t *testing.T) {
@@ -151,7 +151,7 @@ func TestAWaitingBatchReservesNoTokens(t *testing.T) {
 	w := runModel(t, 10*time.Second, &model{
 		Engines: 1, Slots: 2, ReservedPercent: 50, TokensPerMinute: 100_000, SharedLimit: true, Clients: []*client{batch, chat},
 	})
-	w.expectAnswers(t, chat, 1, step)
+	w.expectResponses(t, chat, 1, step)
 }
 
 func TestAnotherTeamCannotTakeAWholePool(t *testing.T) {
@@ -172,7 +172,7 @@ func TestAnotherTeamCannotTakeAWholePool(t *testing.T) {
 				{Team: "a", Engines: 1, Slots: 1, Clients: []*client{chat}},
 				{Team: "b", Engines: test.engines, Slots: 1, NoQueue: true, Clients: []*client{flood}},
 			}
-			run(t, &test.scenario, 1).expectAnswers(t, chat, 1, time.Second)
+			run(t, &test.scenario, 1).expectResponses(t, chat, 1, time.Second)
 		})
 	}
 }

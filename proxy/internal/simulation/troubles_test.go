@@ -26,7 +26,7 @@ func (d *deployment) causeTroubles(now time.Duration) {
 		}
 		if r := e.crashingRequest(); r != nil {
 			e.crash(now)
-			d.deaths[r.plane]++
+			d.crashes[r.plane]++
 			d.lastRestart = now + restartTime
 			r.deployment.story.note(now, "%v crashes %s", r, e.name)
 		}

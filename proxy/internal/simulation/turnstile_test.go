@@ -20,18 +20,18 @@ type turnstile struct {
 
 	mu sync.Mutex
 	// waiting is sorted by position. isReleasing is true while a goroutine runs releaseWaiters.
-	waiting   []waiter
-	isTurning bool
+	waiting     []waiter
+	isReleasing bool
 }
 
 type waiter struct {
-	place  uint64
-	passes chan struct{}
+	position uint64
+	passes   chan struct{}
 }
 
 // positionOf returns an event's position in the order. It hashes the seed and the facts, which must be the same in each
 // run.
-func (t *turnstile) placeOf(facts ...any) uint64 {
+func (t *turnstile) positionOf(facts ...any) uint64 {
 	return xxhash.Sum64(fmt.Appendln(nil, t.seed, facts))
 }
 
@@ -40,26 +40,26 @@ func (t *turnstile) settle() { t.await(math.MaxUint64) }
 
 // pass blocks until the turnstile releases the event at the given position. With the race detector, it returns
 // immediately, because the detector cannot find races between events that are ordered.
-func (t *turnstile) pass(place uint64) {
+func (t *turnstile) pass(position uint64) {
 	if !hasRaceDetector {
-		t.await(place)
+		t.await(position)
 	}
 }
 
-func (t *turnstile) await(place uint64) {
+func (t *turnstile) await(position uint64) {
 	passes := make(chan struct{})
 	t.mu.Lock()
-	i, _ := slices.BinarySearchFunc(t.waiting, place, func(w waiter, place uint64) int { return cmp.Or(cmp.Compare(w.place, place), -1) })
-	t.waiting = slices.Insert(t.waiting, i, waiter{place, passes})
-	if !t.isTurning {
-		t.isTurning = true
-		go t.turn()
+	i, _ := slices.BinarySearchFunc(t.waiting, position, func(w waiter, position uint64) int { return cmp.Or(cmp.Compare(w.position, position), -1) })
+	t.waiting = slices.Insert(t.waiting, i, waiter{position, passes})
+	if !t.isReleasing {
+		t.isReleasing = true
+		go t.releaseWaiters()
 	}
 	t.mu.Unlock()
 	<-passes
 }
 
-func (t *turnstile) turn() {
+func (t *turnstile) releaseWaiters() {
 	for goesOn := true; goesOn; {
 		time.Sleep(time.Nanosecond)
 		synctest.Wait()
@@ -67,7 +67,7 @@ func (t *turnstile) turn() {
 		close(t.waiting[0].passes)
 		t.waiting = t.waiting[1:]
 		goesOn = len(t.waiting) > 0
-		t.isTurning = goesOn
+		t.isReleasing = goesOn
 		t.mu.Unlock()
 	}
 }

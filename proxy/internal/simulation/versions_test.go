@@ -33,7 +33,7 @@ type defect struct {
 var engineError = defect{Status: http.StatusInternalServerError, InEvent: true}
 
 // rolloutHold records whether a deployment's rollout is held because its new version fails requests.
-type hold struct {
+type rolloutHold struct {
 	// evidence is nil until the proxy Pods have reported enough failures of the new version. The rollout is then held
 	// from heldSince on.
 	evidence  *revisionerrors.Evidence
@@ -44,7 +44,7 @@ type hold struct {
 	isLifted bool
 }
 
-func (h *hold) isHeld(now time.Duration) bool {
+func (h *rolloutHold) isHeld(now time.Duration) bool {
 	return h.evidence != nil && now >= h.heldSince && !h.isLifted
 }
 
@@ -54,7 +54,7 @@ func (d *deployment) oldEngines() []*engine { return slices.DeleteFunc(d.routed(
 
 // analyzeVersion holds the rollout once there is enough evidence against the new version. It is called once per second,
 // and e can be nil.
-func (d *deployment) judgeVersion(e *revisionerrors.Evidence, now time.Duration) {
+func (d *deployment) analyzeVersion(e *revisionerrors.Evidence, now time.Duration) {
 	d.isBlamed = d.isBlamed || e != nil && e.New.Contradictions > 0
 	if d.evidence == nil && e.IsEnough() {
 		d.evidence, d.heldSince = e, now+verdictDelay
@@ -93,7 +93,7 @@ func (d *deployment) versions(now time.Duration) *balancing.Versions {
 
 // injectFailure records that a request has reached an engine, and returns how the engine must fail it. The zero value
 // means that the engine serves the request. r is nil for a health check.
-func (w *world) meet(e *engine, r *request) defect {
+func (w *world) injectFailure(e *engine, r *request) defect {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if e.Outage.Kind == fails && e.Outage.isAt(w.now) {

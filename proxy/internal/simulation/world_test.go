@@ -110,7 +110,7 @@ func run(t *testing.T, s *scenario, seed uint64) *world {
 func (w *world) start(t *testing.T, random *rand.Rand) {
 	for i, m := range w.Models {
 		d := newDeployment(m, 10*i+1)
-		d.published = d.standing(0)
+		d.published = d.currentState(0)
 		w.deployments = append(w.deployments, d)
 		for _, e := range d.engines {
 			w.startEngine(t, e)
@@ -129,9 +129,9 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 	for plane := range planes {
 		w.dataPlanes[plane] = w.startDataPlane(t, plane)
 		// Stagger the proxy Pods, because real Pods do not send their load reports at the same moment.
-		time.Sleep(time.Duration(w.order.placeOf("the start of", plane) % uint64(demand.Interval)))
+		time.Sleep(time.Duration(w.order.positionOf("the start of", plane) % uint64(demand.Interval)))
 	}
-	time.Sleep(sharesMove)
+	time.Sleep(rebalanceTime)
 	w.audit.begin()
 }
 
@@ -145,9 +145,9 @@ func (w *world) startEngine(t *testing.T, e *engine) {
 }
 
 // activate scales a model with ScalesFromZero up to its engines, if a proxy Pod has received a request for it.
-func (w *world) wake(d *deployment) {
+func (w *world) activate(d *deployment) {
 	for _, p := range w.runningPods() {
-		if d.Sleeps && p.Demand()[d.key()] == demand.Active {
+		if d.ScalesFromZero && p.Demand()[d.key()] == demand.Active {
 			d.wanted = max(d.wanted, d.Engines)
 		}
 	}
@@ -160,9 +160,9 @@ func (w *world) manage(t *testing.T) {
 	w.locked(func() {
 		for _, d := range w.deployments {
 			existing := slices.Clone(d.engines)
-			w.wake(d)
+			w.activate(d)
 			d.autoscale(w.controlPlane.total(d.model))
-			d.judgeVersion(w.controlPlane.evidence(d.model), w.now)
+			d.analyzeVersion(w.controlPlane.evidence(d.model), w.now)
 			for _, e := range d.manage(w.now) {
 				w.startEngine(t, e)
 			}
@@ -181,7 +181,7 @@ func (w *world) publish(t *testing.T) {
 	hasChanged := w.audit.publish(w.now)
 	w.locked(func() {
 		for _, d := range w.deployments {
-			next := d.standing(w.now)
+			next := d.currentState(w.now)
 			hasChanged = hasChanged || !reflect.DeepEqual(next, d.published)
 			d.published = next
 		}
@@ -228,7 +228,7 @@ func (w *world) send(t *testing.T, c *call) {
 	r := &request{call: c, number: len(w.requests) + 1, plane: plane, pod: pod, sent: w.now, conn: must(w.network.dial(t.Context(), planeAddress(pod)))}
 	d := c.deployment
 	w.locked(func() {
-		c.tries++
+		c.attempts++
 		c.last, w.requests[r.number] = r, r
 		d.requests = append(d.requests, r)
 		d.story.note(w.now, "%v is sent", r)
@@ -277,7 +277,7 @@ func (w *world) check() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, d := range w.deployments {
-		d.takeCensus(w.now)
+		d.countSlots(w.now)
 		m := moment{deployment: d, now: w.now, usedSlots: usedSlots, scenario: w.scenario, teams: w.deployments}
 		for _, p := range promises {
 			if err := p.check(m); err != nil {

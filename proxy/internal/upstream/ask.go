@@ -8,7 +8,7 @@ import (
 )
 
 // maxConcurrentAsks is how many calls to Ask can be in flight for one Cluster. Further calls wait.
-const maxQuestions = 16
+const maxConcurrentAsks = 16
 
 // AskResponse is a server's response to Ask.
 type AskResponse struct {
@@ -22,8 +22,8 @@ type AskResponse struct {
 // affect the server's health.
 func (c *Cluster) Ask(r *http.Request, maxBody int64) (*AskResponse, error) {
 	select {
-	case c.questions <- struct{}{}:
-		defer func() { <-c.questions }()
+	case c.openAsks <- struct{}{}:
+		defer func() { <-c.openAsks }()
 	case <-r.Context().Done():
 		return nil, r.Context().Err()
 	}

@@ -39,9 +39,9 @@ type Cluster struct {
 	unrouted []server
 	// removedPorts are the ports that are no longer among the endpoints, but still had connections when this Cluster
 	// was created.
-	departed []*port
-	metrics  *Metrics
-	picker   *balancer.Picker
+	removedPorts []*port
+	metrics      *Metrics
+	picker       *balancer.Picker
 	// role is empty unless the model has prefill and decode. prefill is the Cluster of the prefill servers, and is nil
 	// unless the role is decode.
 	role    string
@@ -63,11 +63,11 @@ type shared struct {
 	// nil.
 	lostWorkers atomic.Pointer[balancing.LostWorkers]
 	// openAsks is a semaphore that limits the concurrent calls to Ask.
-	questions chan struct{}
+	openAsks chan struct{}
 
 	// isolationMu is held while a server is assigned to a suspect (a request that may have crashed a server) or to one
 	// part of a list of prompts. Lock it before mu.
-	placingTrial sync.Mutex
+	isolationMu sync.Mutex
 	// mu guards both health and picks, so that choosing a server and beginning its call are one atomic step.
 	mu     sync.Mutex
 	health *health.Group
@@ -76,7 +76,7 @@ type shared struct {
 }
 
 func newShared(settings *routing.Cluster, work *load.Backend) *shared {
-	s := &shared{connections: settings, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
+	s := &shared{connections: settings, transport: newTransport(settings), openAsks: make(chan struct{}, maxConcurrentAsks)}
 	s.health, s.picks, s.sizes = health.NewGroup(&s.mu, work, settings.Model), balancer.NewSharedState(&s.mu, work), waiting.NewSizes(work)
 	return s
 }
@@ -89,7 +89,7 @@ type server struct {
 	bootstrapPort int
 }
 
-func (s *server) member() health.ConfiguredServer {
+func (s *server) healthConfig() health.ConfiguredServer {
 	return health.ConfiguredServer{Server: s.Health, Draining: s.Draining}
 }
 

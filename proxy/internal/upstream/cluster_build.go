@@ -65,7 +65,7 @@ func (c *Cluster) start() {
 	if c.role != balancing.Prefill {
 		c.load.SetServers(c.routed())
 		c.load.Tally.Follow(cmp.Or(c.settings.Balancing.Versions, &balancing.Versions{}).Comparison)
-		c.load.SetLoadQueryHandler(c.addToSurvey)
+		c.load.SetLoadQueryHandler(c.addToLoadQuery)
 	}
 }
 
@@ -137,7 +137,7 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 	}
 	c.servers, c.unrouted = ports.serversAt(addresses), ports.serversAt(unrouted(settings.Balancing.Checked, role, addresses))
 	if settings.Model && last != nil && last.shared == c.shared {
-		c.departed = c.departedSince(last)
+		c.removedPorts = c.portsRemovedSince(last)
 	}
 
 	config := health.Config{
@@ -149,7 +149,7 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 		NeedsPrefill: role == balancing.Decode && !settings.Balancing.PrefillDecode.DecodesAlone(),
 	}
 	for i := range c.servers {
-		config.Servers[i] = c.servers[i].member()
+		config.Servers[i] = c.servers[i].healthConfig()
 	}
 	if m != nil {
 		config.Journal = m.Journal
@@ -161,7 +161,7 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 func (c *Cluster) newPicker() *balancer.Picker {
 	config := balancer.Config{
 		Name: c.Name(), IsModel: c.Model(), Settings: &c.settings.Balancing, Names: c.names, Peers: c.metrics.Peers(),
-		Servers: make([]balancer.Server, len(c.servers)), Seed: c.metrics.twin().Seed,
+		Servers: make([]balancer.Server, len(c.servers)), Seed: c.metrics.testHooks().Seed,
 	}
 	for i, s := range c.servers {
 		config.Servers[i] = s.Server

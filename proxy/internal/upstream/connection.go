@@ -13,12 +13,12 @@ import (
 // Connection is a TCP or UDP connection to a server. It counts as an open request until it is closed.
 type Connection struct {
 	net.Conn
-	lease *assignment
+	assignment *assignment
 }
 
 // Close closes the connection and stops counting it as an open request.
 func (c *Connection) Close() error {
-	c.lease.release()
+	c.assignment.release()
 	return c.Conn.Close()
 }
 
@@ -33,19 +33,19 @@ func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int
 	d := deliveryFor(client)
 	errs := []error{ErrNoServer}
 	for len(d.tried) < attempts && ctx.Err() == nil {
-		l, err := c.pick(d, 0)
+		a, err := c.pick(d, 0)
 		if err != nil {
 			errs[0] = err
 			break
 		}
-		conn, err := dial(ctx, c.settings, l.Address)
+		conn, err := dial(ctx, c.settings, a.Address)
 		if err == nil {
-			l.call.Connected()
-			return &Connection{Conn: conn, lease: l}, nil
+			a.call.Connected()
+			return &Connection{Conn: conn, assignment: a}, nil
 		}
-		l.noteError(ctx, nil, err)
-		l.release()
-		d.tried, errs = append(d.tried, l.Record), append(errs, fmt.Errorf("%s: %w", l.Address, err))
+		a.noteError(ctx, nil, err)
+		a.release()
+		d.tried, errs = append(d.tried, a.Record), append(errs, fmt.Errorf("%s: %w", a.Address, err))
 	}
 	return nil, errors.Join(errs...)
 }
@@ -60,21 +60,21 @@ func (c *Cluster) Session() (*Connection, error) { return c.ClientSession("") }
 
 // ClientSession is like Session, but uses the client's address as the key for consistent hashing.
 func (c *Cluster) ClientSession(client string) (*Connection, error) {
-	l, err := c.pick(deliveryFor(client), 0)
+	a, err := c.pick(deliveryFor(client), 0)
 	if err != nil {
 		return nil, err
 	}
-	conn, err := net.Dial("udp", l.Address) //nolint:noctx // It sends nothing.
+	conn, err := net.Dial("udp", a.Address) //nolint:noctx // It sends nothing.
 	if err != nil {
-		l.release()
+		a.release()
 		return nil, err
 	}
-	l.call.OpenedSocket()
-	return &Connection{Conn: conn, lease: l}, nil
+	a.call.OpenedSocket()
+	return &Connection{Conn: conn, assignment: a}, nil
 }
 
 // Refused records that the server does not accept datagrams.
 func (c *Connection) Refused() {
-	c.lease.cluster.metrics.connectionFailures.Inc()
-	c.lease.call.RefusedDatagram()
+	c.assignment.cluster.metrics.connectionFailures.Inc()
+	c.assignment.call.RefusedDatagram()
 }

@@ -34,7 +34,7 @@ type Delivery struct {
 	refusedRank *port
 	// unattributed are the failures that could be the fault of either the server or the request. The result from
 	// another server decides which.
-	doubts health.UnattributedFailures
+	unattributed health.UnattributedFailures
 	// prompted is the most recent assignment whose server had to compute the prompt, or nil.
 	prompted *assignment
 }
@@ -60,7 +60,7 @@ func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Res
 	if c.settings.Balancing.Versions != nil { // During a rollout, successful requests count as evidence too.
 		round.readEffects()
 	}
-	corrected := d.takeBackRefusal()
+	corrected := d.serverForCorrection()
 	switch {
 	case request.Pinned != 0:
 		d.skipAllButPinned()
@@ -90,7 +90,7 @@ func (d *Delivery) serverOfQueue() uint64 {
 
 // serverForCorrection returns the ID of the last server if it rejected only the form of the request and the request has
 // since been corrected. That server then no longer counts as tried. Otherwise the result is 0.
-func (d *Delivery) takeBackRefusal() uint64 {
+func (d *Delivery) serverForCorrection() uint64 {
 	call := d.request.Call
 	if call == nil || !call.Corrected || len(d.tried) == 0 {
 		return 0
@@ -119,16 +119,16 @@ func (d *Delivery) skip(servers, prefill []*balancer.Record) (restore func()) {
 
 // assignNext assigns a server to the request, and moves the request's queue slot to that server. It prefers the server
 // whose ID is first.
-func (d *Delivery) leaseNext(s sender, first uint64) (*assignment, error) {
-	l, err := s.pick(first)
+func (d *Delivery) assignNext(s sender, first uint64) (*assignment, error) {
+	a, err := s.pick(first)
 	if err != nil {
 		return nil, err
 	}
-	d.request.Ticket.NoteCall(l.ID)
+	d.request.Ticket.NoteCall(a.ID)
 	if d.request.Chosen != nil {
-		d.request.Chosen(l.Address)
+		d.request.Chosen(a.Address)
 	}
-	return l, nil
+	return a, nil
 }
 
 // Avoids reports whether the request must avoid the server with the given address hash, because that server does not
@@ -147,23 +147,23 @@ func (d *Delivery) NoteStoredResponse(id string) {
 // CachedShare returns the fraction of the prompt, from 0 to 1, that the server of the last Send was expected to report
 // as cached.
 func (d *Delivery) CachedShare() float64 {
-	l := d.prompted
-	if l == nil || d.request.Call == nil {
+	a := d.prompted
+	if a == nil || d.request.Call == nil {
 		return 0
 	}
-	return l.prompt.CachedShare(l.target(), d.request.Call.Name)
+	return a.prompt.CachedShare(a.target(), d.request.Call.Name)
 }
 
 // NoteUsage passes the token usage of the last Send's complete response to the balancer, which learns from it what the
 // server had cached.
 func (d *Delivery) NoteUsage(u prefix.Usage) {
-	l := d.prompted
+	a := d.prompted
 	// The token counts for several sequences, or for a continuation of a stored response, do not match the Prompt.
-	if l == nil || d.request.Weight.Sequences > 1 || d.request.Pinned != 0 {
+	if a == nil || d.request.Weight.Sequences > 1 || d.request.Pinned != 0 {
 		return
 	}
-	if l.cluster.role == balancing.Prefill {
+	if a.cluster.role == balancing.Prefill {
 		u.Output, u.Cached = 0, 0 // The decode server generated the response, and may count the whole prompt as cached.
 	}
-	l.prompt.Learn(l.target(), u)
+	a.prompt.Learn(a.target(), u)
 }

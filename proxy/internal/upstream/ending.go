@@ -13,7 +13,7 @@ import (
 // result is the outcome of one attempt on a server or a prefill-decode pair. It holds either a response or an error.
 type result struct {
 	// assignment identifies the server that responded or failed.
-	lease *assignment
+	assignment *assignment
 	// partner is the assignment of a second server that received the request at the same time, as in SGLang's
 	// prefill-decode pairs, or nil.
 	partner  *assignment
@@ -28,8 +28,8 @@ func (r result) ending() resend.Ending {
 	switch {
 	case r.response.StatusCode/100 == 2: // The response has begun, even if a later event reports an error.
 		return resend.Responded
-	case r.lease.reported != resend.Responded:
-		return r.lease.reported
+	case r.assignment.reported != resend.Responded:
+		return r.assignment.reported
 	case health.IsServerError(r.response):
 		return endingOfStatus(r.response.StatusCode)
 	}

@@ -55,20 +55,20 @@ func (d *round) compareFailure(r result, e resend.Ending) {
 	if e != resend.Refused && e != resend.Errored || !d.isCounted() {
 		return
 	}
-	f, servers := d.failureOf(r), d.serversOf(r.lease)
+	f, servers := d.failureOf(r), d.serversOf(r.assignment)
 	isDraining := slices.ContainsFunc(servers, func(s *server) bool { return s.Draining })
 	if f == nil || !isEvidence(f) || isDraining || d.description().mayFetchURL {
 		return
 	}
 	if isServerError(f.Status) {
-		d.noteServerError(r.lease)
+		d.noteServerError(r.assignment)
 	}
 	d.failures = append(slices.Clip(d.failures), versionFailure{d.version, f.Status, servers, d.pickedAt})
 }
 
-func (d *round) noteServerError(l *assignment) {
-	if l.Version == balancing.NewVersion {
-		l.cluster.picker.NoteErrorOfNewServer(l.Record, time.Now())
+func (d *round) noteServerError(a *assignment) {
+	if a.Version == balancing.NewVersion {
+		a.cluster.picker.NoteErrorOfNewServer(a.Record, time.Now())
 	}
 	hasFailedOnNew := slices.ContainsFunc(d.failures, func(f versionFailure) bool { return f.version == balancing.NewVersion })
 	if hasFailedOnNew && d.version == balancing.OldVersion && d.isFirst(responsewatch.FailedAtBothVersions) {
@@ -87,32 +87,32 @@ func isServerError(status int) bool {
 }
 
 // serversOf returns the server of an assignment, followed by the prefill server that it depends on, if any.
-func (d *round) serversOf(l *assignment) []*server {
-	if d.prefill == nil || d.prefill.Record == l.Record {
-		return []*server{l.server}
+func (d *round) serversOf(a *assignment) []*server {
+	if d.prefill == nil || d.prefill.Record == a.Record {
+		return []*server{a.server}
 	}
-	return []*server{l.server, d.prefill}
+	return []*server{a.server, d.prefill}
 }
 
 // compareResponse counts a successful response for the rollout's comparison of versions. A stream is counted only once
 // it produces output.
-func (d *round) compareAnswer(r result) {
+func (d *round) compareResponse(r result) {
 	if !d.isCounted() || r.response.StatusCode/100 != 2 {
 		return
 	}
-	l := r.lease
+	a := r.assignment
 	d.description() // Describe the request now, because its body may be released before the first output.
-	if !l.answer.IsStream() || l.answer.HasOutput() {
-		d.countSuccess(l)
+	if !a.response.IsStream() || a.response.HasOutput() {
+		d.countSuccess(a)
 		return
 	}
 	// A stream can still fail after status 200, so wait for its first output.
-	kept, ofPair := *d, l.output
-	l.output = func() {
+	kept, ofPair := *d, a.output
+	a.output = func() {
 		if ofPair != nil {
 			ofPair()
 		}
-		kept.countSuccess(l)
+		kept.countSuccess(a)
 	}
 }
 
@@ -133,10 +133,10 @@ func (d *round) countRequest(version balancing.Version) (sample revisionerrors.S
 
 // countSuccess credits the servers that served the request. The success also shows that the request was valid, so it
 // counts earlier failures against the old version, or against the new version if an old server succeeded.
-func (d *round) countSuccess(l *assignment) {
+func (d *round) countSuccess(a *assignment) {
 	d.cluster.observe(&revisionerrors.Observation{
 		Request: d.description().Request, Sample: d.countRequest(d.version),
-		Servers: d.newServers(d.serversOf(l)), OnServers: revisionerrors.Counts{Requests: 1},
+		Servers: d.newServers(d.serversOf(a)), OnServers: revisionerrors.Counts{Requests: 1},
 	})
 	for _, f := range d.failures {
 		switch {
@@ -145,12 +145,12 @@ func (d *round) countSuccess(l *assignment) {
 			o.Old.Contradictions = 1
 			go d.cluster.observeUnlessCrashed(f, o)
 		case f.version == balancing.NewVersion && d.version == balancing.OldVersion && d.isFirst(responsewatch.FailedAtNewVersion):
-			go d.cluster.observeUnlessCrashed(f, d.contradictionOfNew(f))
+			go d.cluster.observeUnlessCrashed(f, d.failureOfNewOnly(f))
 		}
 	}
 }
 
-func (d *round) contradictionOfNew(f versionFailure) *revisionerrors.Observation {
+func (d *round) failureOfNewOnly(f versionFailure) *revisionerrors.Observation {
 	o := &revisionerrors.Observation{Request: d.description().Request, Sample: d.countRequest(f.version)}
 	o.New.Contradictions = 1
 	o.Status, o.ClientName, o.RequestID = f.status, asInAccessLog(o.Client), d.message.Header.Get(idHeader)

@@ -13,7 +13,7 @@ import (
 
 // ports returns each port of the Cluster that may have open requests.
 func (c *Cluster) ports() []*port {
-	all := slices.Clone(c.departed)
+	all := slices.Clone(c.removedPorts)
 	for _, s := range c.checked() {
 		if s.Rank == 0 {
 			all = append(all, s.port)
@@ -23,7 +23,7 @@ func (c *Cluster) ports() []*port {
 }
 
 // portsRemovedSince returns the ports of the previous Cluster that this Cluster lacks and that still have connections.
-func (c *Cluster) departedSince(last *Cluster) []*port {
+func (c *Cluster) portsRemovedSince(last *Cluster) []*port {
 	stays := map[*port]bool{}
 	for _, s := range c.checked() {
 		stays[s.port] = true

@@ -84,7 +84,7 @@ func (m *Metrics) minWatchPeriod() time.Duration {
 }
 
 // testHooks returns m.TestHooks, or the zero value if m is nil.
-func (m *Metrics) twin() testhooks.Settings {
+func (m *Metrics) testHooks() testhooks.Settings {
 	if m == nil {
 		return testhooks.Settings{}
 	}
@@ -126,8 +126,8 @@ type checkCollector struct{ *Metrics }
 
 func (checkCollector) Describe(out chan<- *prometheus.Desc) { out <- checkResults }
 
-func (m checkCollector) Collect(out chan<- prometheus.Metric) {
-	for _, c := range *m.clusters.Load() {
+func (cc checkCollector) Collect(out chan<- prometheus.Metric) {
+	for _, c := range *cc.clusters.Load() {
 		for address, v := range c.health.TokenChecks(healthOf(c.checked())) {
 			code := ""
 			if v.Status != 0 {
@@ -155,8 +155,8 @@ func (cacheCollector) Describe(out chan<- *prometheus.Desc) {
 	out <- cacheAccuracy
 }
 
-func (m cacheCollector) Collect(out chan<- prometheus.Metric) {
-	for _, c := range *m.clusters.Load() {
+func (cc cacheCollector) Collect(out chan<- prometheus.Metric) {
+	for _, c := range *cc.clusters.Load() {
 		if c.role == balancing.Prefill || !c.picker.IsPrefixAware() {
 			continue
 		}

@@ -35,8 +35,8 @@ type outageCollector struct{ *Metrics }
 
 func (outageCollector) Describe(out chan<- *prometheus.Desc) { out <- outages }
 
-func (m outageCollector) Collect(out chan<- prometheus.Metric) {
-	for _, c := range *m.clusters.Load() {
+func (o outageCollector) Collect(out chan<- prometheus.Metric) {
+	for _, c := range *o.clusters.Load() {
 		if !c.Model() || c.role == balancing.Prefill {
 			continue
 		}

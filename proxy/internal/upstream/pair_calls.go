@@ -33,19 +33,19 @@ type pairCalls struct {
 	calledDecode bool
 	// An assignment belongs to the goroutine that makes its call. Other goroutines report a server's failures through
 	// these observers.
-	prefillWitness *assignment
-	decodeWitness  atomic.Pointer[assignment]
+	prefillObserver *assignment
+	decodeObserver  atomic.Pointer[assignment]
 }
 
 // newPairCalls returns the pairCalls for the assignment of a decode server, which must have a paired prefill
 // assignment.
-func newPairCalls(d *Delivery, r *http.Request, l *assignment) *pairCalls {
+func newPairCalls(d *Delivery, r *http.Request, a *assignment) *pairCalls {
 	p := &pairCalls{
 		delivery: d, cluster: d.cluster, request: d.request.Pair, span: d.request.Span, name: d.request.Name, refusedRank: d.refusedRank,
 		keepAlives: d.request.KeepAlives,
-		prefill:    l.prefill, decode: l, prefillWitness: l.prefill.witness(d.request.Call, r),
+		prefill:    a.prefill, decode: a, prefillObserver: a.prefill.silenceObserver(d.request.Call, r),
 	}
-	p.decodeWitness.Store(l.witness(d.request.Call, r))
+	p.decodeObserver.Store(a.silenceObserver(d.request.Call, r))
 	return p
 }
 
@@ -58,22 +58,22 @@ func (p *pairCalls) detached(c *Cluster, call *responsewatch.Call) *Delivery {
 
 // silenceObserver returns an assignment to the same server that adds no load. Another goroutine can use it to report
 // that the server has been silent, measured from now.
-func (l *assignment) witness(call *responsewatch.Call, r *http.Request) *assignment {
-	return &assignment{server: l.server, cluster: l.cluster, call: l.call.SilenceObserver(call, r, l.cluster.role == balancing.Prefill)}
+func (a *assignment) silenceObserver(call *responsewatch.Call, r *http.Request) *assignment {
+	return &assignment{server: a.server, cluster: a.cluster, call: a.call.SilenceObserver(call, r, a.cluster.role == balancing.Prefill)}
 }
 
 func (p *pairCalls) Prefill(call *responsewatch.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster.prefill, call)
 	d.request.KeepAlives = p.keepAlives
-	return d.tryInRole(r, body.Of(r), p.prefill, true)
+	return d.attemptInRole(r, body.Of(r), p.prefill, true)
 }
 
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {
 	p.calledDecode = true
-	return p.callDecode(p.delivery, r, p.decode, func(l *assignment) {
-		p.decode, l.output = l, output
-		l.call.RestartWait()
-		p.decodeWitness.Store(l.witness(p.delivery.request.Call, r))
+	return p.callDecode(p.delivery, r, p.decode, func(a *assignment) {
+		p.decode, a.output = a, output
+		a.call.RestartWait()
+		p.decodeObserver.Store(a.silenceObserver(p.delivery.request.Call, r))
 	})
 }
 
@@ -81,47 +81,47 @@ func (p *pairCalls) DecodeOnAnyServer(call *responsewatch.Call, r *http.Request)
 	d := p.detached(p.cluster, call)
 	d.request.Rank = dataparallel.Unknown // Name no rank: any rank can free the KV cache blocks, and the engine may just have rejected a request that named a rank.
 	// Try the request's own decode server last, since it may have rejected the request for lack of capacity.
-	l := p.cluster.pickPartner(d, p.prefill.Pool, []*balancer.Record{p.decodeWitness.Load().Record})
-	if l == nil {
-		l = p.cluster.pickPartner(d, p.prefill.Pool, nil)
+	a := p.cluster.pickPartner(d, p.prefill.Pool, []*balancer.Record{p.decodeObserver.Load().Record})
+	if a == nil {
+		a = p.cluster.pickPartner(d, p.prefill.Pool, nil)
 	}
-	if l == nil {
+	if a == nil {
 		return nil, ErrNoServer
 	}
-	return p.callDecode(d, r, l, func(*assignment) {})
+	return p.callDecode(d, r, a, func(*assignment) {})
 }
 
 // callDecode sends the decode call. If the server accepts no connection, it tries the other decode servers of the pool,
 // since the hand-over from prefill is still unused. A call that was sent is never resent: a server that has since
 // crashed may have read the KV cache blocks, which then belong to other requests. A request that the quarantine has
 // isolated starts again from prefill instead, because only the quarantine may choose its next server.
-func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *assignment, begin func(*assignment)) (*http.Response, error) {
+func (p *pairCalls) callDecode(d *Delivery, r *http.Request, a *assignment, begin func(*assignment)) (*http.Response, error) {
 	for {
-		begin(l)
-		d.request.Ticket.NoteCall(l.ID)
-		response, err := d.tryInRole(r, body.Of(r), l, false)
+		begin(a)
+		d.request.Ticket.NoteCall(a.ID)
+		response, err := d.attemptInRole(r, body.Of(r), a, false)
 		if !isUnsent(err) || r.Context().Err() != nil || d.request.Call.Quarantine.IsIsolated() {
 			return response, err
 		}
-		d.tried = p.cluster.picker.WithPod(d.tried, l.Record)
-		l = p.cluster.pickPartner(d, l.Pool, d.tried)
-		if l == nil {
+		d.tried = p.cluster.picker.WithPod(d.tried, a.Record)
+		a = p.cluster.pickPartner(d, a.Pool, d.tried)
+		if a == nil {
 			return nil, err
 		}
 	}
 }
 
 func (p *pairCalls) GiveUp(ctx context.Context, role string) {
-	witness := p.prefillWitness
+	observer := p.prefillObserver
 	if role == balancing.Decode {
-		witness = p.decodeWitness.Load()
+		observer = p.decodeObserver.Load()
 	}
-	witness.noteError(ctx, nil, context.Cause(ctx))
+	observer.noteError(ctx, nil, context.Cause(ctx))
 }
 
 func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.Load) }
 
 // attemptInRole calls attempt, and records the call in the metrics for the server's role (prefill or decode).
-func (d *Delivery) tryInRole(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
-	return d.request.Pair.Series.Measure(r.Context(), d.request.Call, l.cluster.role, func() (*http.Response, error) { return d.try(r, content, l, harmless) })
+func (d *Delivery) attemptInRole(r *http.Request, content *body.Body, a *assignment, harmless bool) (*http.Response, error) {
+	return d.request.Pair.Series.Measure(r.Context(), d.request.Call, a.cluster.role, func() (*http.Response, error) { return d.attempt(r, content, a, harmless) })
 }

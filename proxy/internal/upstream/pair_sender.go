@@ -22,9 +22,9 @@ func (s pairSender) pick(first uint64) (*assignment, error) {
 	if !s.request.Pair.WantsPair() {
 		return s.alone().pick(first)
 	}
-	l, err := s.cluster.pickPair(s.Delivery, first)
+	a, err := s.cluster.pickPair(s.Delivery, first)
 	if err == nil || errors.Is(err, ErrOverloaded) {
-		return l, err
+		return a, err
 	}
 	if !s.request.Pair.NeedsPair() {
 		return s.alone().pick(first)
@@ -35,17 +35,17 @@ func (s pairSender) pick(first uint64) (*assignment, error) {
 	return nil, err
 }
 
-func (s pairSender) send(r *http.Request, content *body.Body, l *assignment, harmless bool) result {
-	if l.prefill == nil {
+func (s pairSender) send(r *http.Request, content *body.Body, a *assignment, harmless bool) result {
+	if a.prefill == nil {
 		s.request.Pair.NoPair()
-		response, err := s.tryInRole(r, content, l, harmless)
-		return result{lease: l, response: response, err: err}
+		response, err := s.attemptInRole(r, content, a, harmless)
+		return result{assignment: a, response: response, err: err}
 	}
-	outcome := s.tryPair(r, l)
+	outcome := s.attemptPair(r, a)
 	if getItAtOnce := s.request.Pair.NeedsPair(); getItAtOnce {
-		outcome.partner = l.prefill
-		if outcome.lease.cluster.role == balancing.Prefill {
-			outcome.partner = l
+		outcome.partner = a.prefill
+		if outcome.assignment.cluster.role == balancing.Prefill {
+			outcome.partner = a
 		}
 	}
 	return outcome
@@ -53,34 +53,34 @@ func (s pairSender) send(r *http.Request, content *body.Body, l *assignment, har
 
 // attemptPair sends the request to a prefill-decode pair, using the engine's protocol. Only the server whose result is
 // returned counts as tried.
-func (s pairSender) tryPair(r *http.Request, l *assignment) result {
+func (s pairSender) attemptPair(r *http.Request, a *assignment) result {
 	s.request.Decompress = true // The prefill server's token usage has to be written into the response.
 	countBefore, triedBefore := s.count, len(s.tried)
-	calls := newPairCalls(s.Delivery, r, l)
+	calls := newPairCalls(s.Delivery, r, a)
 	sent := s.request.Pair.Send(r, prefilldecode.Pair{
-		Servers: calls, PrefillAddress: l.prefill.Address, BootstrapPort: l.prefill.bootstrapPort,
-		PrefillRank: l.prefill.Rank, PrefillRanks: len(l.prefill.port.records),
+		Servers: calls, PrefillAddress: a.prefill.Address, BootstrapPort: a.prefill.bootstrapPort,
+		PrefillRank: a.prefill.Rank, PrefillRanks: len(a.prefill.port.records),
 		FirstToken: s.cluster.settings.Balancing.Timeouts.FirstToken,
 	})
 	if !calls.calledDecode {
 		s.count, s.last, s.lastID = countBefore+1, "", 0
-		l.release()
+		a.release()
 	}
 
 	if sent.Role == balancing.Decode {
 		if errors.Is(sent.Err, http1.ErrStale) { // The server may have closed only that connection, so it can be tried again.
 			s.tried = s.tried[:len(s.tried)-1]
 		}
-		return result{lease: calls.decode, response: sent.Response, err: sent.Err}
+		return result{assignment: calls.decode, response: sent.Response, err: sent.Err}
 	}
 	s.tried = s.tried[:triedBefore]
-	if sent.Err != nil || health.IsServerError(sent.Response) || l.prefill.reported == resend.Full {
-		s.triedPrefill = append(s.triedPrefill, l.prefill.Record)
+	if sent.Err != nil || health.IsServerError(sent.Response) || a.prefill.reported == resend.Full {
+		s.triedPrefill = append(s.triedPrefill, a.prefill.Record)
 	}
 	if sent.Err != nil { // The prefill call may still be running in its own goroutine, which owns the assignment.
-		return result{lease: calls.prefillWitness, err: sent.Err}
+		return result{assignment: calls.prefillObserver, err: sent.Err}
 	}
-	return result{lease: l.prefill, response: sent.Response}
+	return result{assignment: a.prefill, response: sent.Response}
 }
 
 func (s pairSender) hasAlternative() bool {

@@ -14,7 +14,7 @@ import (
 func (d *Delivery) pickRequest(first uint64) balancer.Request {
 	return balancer.Request{
 		Affinity: &d.request.Affinity, Preferred: d.request.Preferred, First: first,
-		Tried: d.tried, TriedPrefill: d.triedPrefill, AvoidsFailing: len(d.doubts) > 0, IsPart: d.standing().IsPart,
+		Tried: d.tried, TriedPrefill: d.triedPrefill, AvoidsFailing: len(d.unattributed) > 0, IsPart: d.isolationState().IsPart,
 		SlotsAt: d.request.Ticket.Server(), Work: d.request.Ticket.Work(),
 	}
 }
@@ -31,13 +31,13 @@ func (c *Cluster) pick(d *Delivery, first uint64) (*assignment, error) {
 	if i == balancer.None {
 		return nil, c.noServerFor(d)
 	}
-	l := c.lease(i, d, now)
-	l.spreads = d.request.Weight.Sequences > 1 && l.CanSpread(now)
-	if l.spreads {
-		l.call.Spread()
+	a := c.assign(i, d, now)
+	a.spreads = d.request.Weight.Sequences > 1 && a.CanSpread(now)
+	if a.spreads {
+		a.call.Spread()
 	}
-	l.beginPrompt(d, now)
-	return l, nil
+	a.beginPrompt(d, now)
+	return a, nil
 }
 
 // pickPair assigns the request to a prefill and a decode server. It returns the decode assignment, whose prefill field
@@ -55,13 +55,13 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*assignment, error) {
 	if prefill == balancer.None {
 		return nil, c.noServerFor(d)
 	}
-	ofPrefill := c.prefill.lease(prefill, d, now)
+	ofPrefill := c.prefill.assign(prefill, d, now)
 	ofPrefill.beginPrompt(d, now)
 	d.request.Ticket.Work().HandPromptTo(ofPrefill.work)
-	l := c.lease(decode, d, now)
-	l.prompt.Occupy(l.target())
-	l.prefill = ofPrefill
-	return l, nil
+	a := c.assign(decode, d, now)
+	a.prompt.Occupy(a.target())
+	a.prefill = ofPrefill
+	return a, nil
 }
 
 // pickPartner assigns the request to a decode server in the given pool, or returns nil if none is left. It ignores the
@@ -74,9 +74,9 @@ func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*balancer.Record) *
 	if i == balancer.None {
 		return nil
 	}
-	l := c.lease(i, d, now)
-	l.prompt.Occupy(l.target())
-	return l
+	a := c.assign(i, d, now)
+	a.prompt.Occupy(a.target())
+	return a
 }
 
 // isOverloaded reports whether the circuit breaker's limit on open requests has been reached. The caller must hold the
@@ -95,35 +95,35 @@ func (c *Cluster) noServerFor(d *Delivery) error {
 }
 
 // assign begins a call to the server at the given index, and returns its assignment. The caller must hold the mutex.
-func (c *Cluster) lease(index int, d *Delivery, now time.Time) *assignment {
-	l := &assignment{server: &c.servers[index], cluster: c, work: d.request.Ticket.Work()}
+func (c *Cluster) assign(index int, d *Delivery, now time.Time) *assignment {
+	a := &assignment{server: &c.servers[index], cluster: c, work: d.request.Ticket.Work()}
 	// A prefill call needs its own load record, even if the queue has already created one for the request.
-	if !l.work.BelongsTo(c.load) || c.countedAs() != demand.Main {
-		l.ownWork = c.load.NewWork(d.request.Weight)
-		l.work = &l.ownWork
+	if !a.work.BelongsTo(c.load) || c.countedAs() != demand.Main {
+		a.ownWork = c.load.NewWork(d.request.Weight)
+		a.work = &a.ownWork
 	}
-	l.work.BeginCall(l.Load)
-	l.call.Begin(l.member(), health.Request{HasOwnID: d.request.HasOwnID, Sequences: d.request.Weight.Sequences, IsolationState: d.standing()}, now)
-	return l
+	a.work.BeginCall(a.Load)
+	a.call.Begin(a.healthConfig(), health.Request{HasOwnID: d.request.HasOwnID, Sequences: d.request.Weight.Sequences, IsolationState: d.isolationState()}, now)
+	return a
 }
 
 // beginPrompt records that the server has to compute the request's prompt. The caller must hold the mutex.
-func (l *assignment) beginPrompt(d *Delivery, now time.Time) {
+func (a *assignment) beginPrompt(d *Delivery, now time.Time) {
 	if d.request.Prompt == nil {
 		// One short prompt is not worth announcing to other proxy Pods. But the prompts of a list arrive together, and
 		// can fill an engine.
 		if call := d.request.Call; d.request.Weight.Sequences > 1 || call != nil && call.Whole != nil {
-			l.prompt.Occupy(l.target())
+			a.prompt.Occupy(a.target())
 		}
 		return
 	}
 	output := balancer.WithResponse
 	switch call := d.request.Call; {
-	case l.cluster.role == balancing.Prefill, call != nil && call.Streams:
+	case a.cluster.role == balancing.Prefill, call != nil && call.Streams:
 		output = balancer.AfterPrompt
 	case call != nil && call.Background:
 		output = balancer.BeforePrompt
 	}
-	l.prompt.Begin(l.target(), d.request.Prompt, output, now)
-	d.prompted = l
+	a.prompt.Begin(a.target(), d.request.Prompt, output, now)
+	d.prompted = a
 }

@@ -40,7 +40,7 @@ type port struct {
 	ignoresRanks atomic.Bool
 	// wasProbedForRanks is true once the probe that tests whether the engine ignores ranks has been started. It is
 	// guarded by shared.mu.
-	wasAskedForRanks bool
+	wasProbedForRanks bool
 	// isWatched is true while endRequestsIfStuck is running for the port.
 	isWatched atomic.Bool
 }
@@ -153,7 +153,7 @@ func (all *ports) at(address string) *port {
 	for rank := range count {
 		p.loads = append(p.loads, c.load.Rank(c.countedAs(), address, rank, count))
 	}
-	seed := c.metrics.twin().Seed
+	seed := c.metrics.testHooks().Seed
 	healths := c.health.NewServers(health.Port{Address: address, Client: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince, Seed: seed})
 	p.records = balancer.NewRecords(balancer.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths, Seed: seed})
 	all.byAddress[address] = p

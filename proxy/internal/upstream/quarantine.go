@@ -19,7 +19,7 @@ import (
 func (d *round) admit(first uint64) (*assignment, error) {
 	if !d.runsEngine() {
 		d.beforePick()
-		return d.leaseByVersion(first)
+		return d.assignByVersion(first)
 	}
 	ctx, tracked := d.message.Context(), &d.request.Call.Quarantine
 	if err := tracked.Check(ctx); err != nil {
@@ -27,71 +27,71 @@ func (d *round) admit(first uint64) (*assignment, error) {
 	}
 	if tracked.IsolationState() == (requestquarantine.IsolationState{}) {
 		d.beforePick()
-		return d.leaseByVersion(first)
+		return d.assignByVersion(first)
 	}
-	return d.admitForTrial(first)
+	return d.admitIsolated(first)
 }
 
 // admitIsolated assigns a server to a suspect (a request that may have crashed a server) or to one part of a list of
 // prompts. It waits for a server that the quarantine allows, and takes any server if that wait times out.
-func (d *round) admitForTrial(first uint64) (l *assignment, leaseErr error) {
+func (d *round) admitIsolated(first uint64) (a *assignment, assignErr error) {
 	isPlaced, err := health.AwaitIsolation(d.message.Context(), &d.request.Call.Quarantine, func() bool {
 		d.beforePick()
-		l, leaseErr = d.leaseApart(first)
-		return !errors.Is(leaseErr, errBarred)
+		a, assignErr = d.assignIsolated(first)
+		return !errors.Is(assignErr, errExcluded)
 	})
 	switch {
 	case err != nil:
 		return nil, err
 	case isPlaced:
-		return l, leaseErr
+		return a, assignErr
 	}
-	return d.leaseByVersion(first)
+	return d.assignByVersion(first)
 }
 
-var errBarred = errors.New("a quarantine trial excludes the request from its servers")
+var errExcluded = errors.New("a quarantine trial excludes the request from its servers")
 
 // assignIsolated is like assignByVersion, but skips the servers from which the quarantine excludes the request. It
 // returns errExcluded if the request has to wait.
-func (d *round) leaseApart(first uint64) (*assignment, error) {
-	d.cluster.placingTrial.Lock()
-	defer d.cluster.placingTrial.Unlock()
-	barred, barredPrefill := d.barredIn(d.cluster), d.barredIn(d.cluster.prefill)
+func (d *round) assignIsolated(first uint64) (*assignment, error) {
+	d.cluster.isolationMu.Lock()
+	defer d.cluster.isolationMu.Unlock()
+	excluded, excludedPrefill := d.excludedServers(d.cluster), d.excludedServers(d.cluster.prefill)
 	// A part of a list waits for the server where it has a slot. Moving it would overfill another server, although
 	// nothing has failed.
-	keepsSlot := d.count == 0 && d.standing().IsPart
-	if keepsSlot && slices.ContainsFunc(barred, func(s *balancer.Record) bool { return s.ID == d.request.Ticket.Server() }) {
-		return nil, errBarred
+	keepsSlot := d.count == 0 && d.isolationState().IsPart
+	if keepsSlot && slices.ContainsFunc(excluded, func(s *balancer.Record) bool { return s.ID == d.request.Ticket.Server() }) {
+		return nil, errExcluded
 	}
 	// If the quarantine allows only new servers, a second attempt waits for an old server, because the request gets no
 	// more attempts after another failure.
 	restoreVersions := d.skipUnwantedVersions()
 	defer restoreVersions()
-	restore := d.skip(barred, barredPrefill)
+	restore := d.skip(excluded, excludedPrefill)
 	defer restore()
-	if len(barred)+len(barredPrefill) > 0 && !d.sender.hasAlternative() {
-		return nil, errBarred
+	if len(excluded)+len(excludedPrefill) > 0 && !d.sender.hasAlternative() {
+		return nil, errExcluded
 	}
-	l, err := d.leaseByVersion(first)
-	for each := l; each != nil; each = each.prefill {
-		d.request.Call.Quarantine.Reaches(each.Health.InQuarantine(), each != l)
+	a, err := d.assignByVersion(first)
+	for each := a; each != nil; each = each.prefill {
+		d.request.Call.Quarantine.Reaches(each.Health.InQuarantine(), each != a)
 	}
-	return l, err
+	return a, err
 }
 
 // excludedServers returns the servers of c from which the quarantine currently excludes the request. It returns nil if
 // c is nil.
-func (d *round) barredIn(c *Cluster) (barred []*balancer.Record) {
+func (d *round) excludedServers(c *Cluster) (excluded []*balancer.Record) {
 	if c == nil {
 		return nil
 	}
 	for _, i := range c.health.BarredFor(&d.request.Call.Quarantine, healthOf(c.servers), c != d.cluster) {
-		barred = append(barred, c.servers[i].Record)
+		excluded = append(excluded, c.servers[i].Record)
 	}
-	return barred
+	return excluded
 }
 
-func (d *Delivery) standing() requestquarantine.IsolationState {
+func (d *Delivery) isolationState() requestquarantine.IsolationState {
 	if d.request.Call == nil {
 		return requestquarantine.IsolationState{}
 	}
@@ -107,7 +107,7 @@ func (d *round) reportToQuarantine(r result, e resend.Ending) {
 	}
 	tracked := &d.request.Call.Quarantine
 	if !e.MayBeCausedByRequest() {
-		tracked.NotTaken(r.lease.Health.InQuarantine())
+		tracked.NotTaken(r.assignment.Health.InQuarantine())
 		return
 	}
 	tracked.Failed(r.asFailures(requestquarantine.Failure{ReportedCrash: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
@@ -124,7 +124,7 @@ func reportAbandoned(call *responsewatch.Call, r result) {
 // asFailures returns the quarantine's failure records for a result: f, filled in for the result's server, and another
 // record for the partner server, if there is one.
 func (r result) asFailures(f requestquarantine.Failure, tracked *requestquarantine.Request) []requestquarantine.Failure {
-	failures := r.lease.call.AsFailure(f, tracked.IsolationState())
+	failures := r.assignment.call.AsFailure(f, tracked.IsolationState())
 	if r.partner != nil {
 		failures = append(failures, r.partner.call.AsFailure(requestquarantine.Failure{WasCut: f.WasCut}, tracked.IsolationState())...)
 	}

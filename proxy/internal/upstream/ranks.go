@@ -22,7 +22,7 @@ import (
 const (
 	// rankProbeTimeout limits the probe that tests whether an engine ignores ranks. It is long, because an engine that
 	// ignores the rank queues the probe like any other request.
-	rankQuestionTimeout = time.Minute
+	rankProbeTimeout = time.Minute
 	// maxRankRefusals is how many confirmed rejections of a rank make the proxy stop naming ranks at a port. It is more
 	// than 1, because a request can also fail once by chance, for example when its image cannot be fetched.
 	maxRankRefusals = 2
@@ -32,7 +32,7 @@ const (
 type rankState struct {
 	// isAccepted is true once the engine has produced output for a request that named the rank. It is guarded by
 	// shared.mu.
-	isTaken bool
+	isAccepted bool
 	// refusals counts the requests that the engine rejected with the rank and then served without it.
 	refusals atomic.Int32
 }
@@ -50,11 +50,11 @@ func (d *Delivery) namesRank(s *server, r *http.Request) bool {
 
 // sendToRank sends a request to its assigned server, and adds that server's data-parallel rank to the request where
 // needed.
-func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
-	s := l.server
-	l.namedRank = !l.spreads && d.namesRank(s, r)
-	if !l.namedRank {
-		return d.sendUnderOwnName(r, content, l.server, harmless)
+func (d *Delivery) sendToRank(r *http.Request, content *body.Body, a *assignment, harmless bool) (*http.Response, error) {
+	s := a.server
+	a.namedRank = !a.spreads && d.namesRank(s, r)
+	if !a.namedRank {
+		return d.sendUnderOwnName(r, content, a.server, harmless)
 	}
 	r = copyWithHeader(r, balancing.RankHeader, strconv.Itoa(s.Rank))
 	if s.port.Engine == balancing.SGLang && d.request.Call.Name == "generate" {
@@ -65,19 +65,19 @@ func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *assignment
 			r.Body, r.ContentLength = content, int64(len(data))
 		}
 	}
-	return d.sendUnderOwnName(r, content, l.server, harmless)
+	return d.sendUnderOwnName(r, content, a.server, harmless)
 }
 
 // mayRefuseRank reports whether the engine may have rejected the request because of its rank: it called the request
 // invalid, and has never served a request with that rank. Engines word their errors differently and echo client input,
 // so only resending the request without a rank can confirm the cause.
 func (d *round) mayRefuseRank(r result) bool {
-	if r.err != nil || !r.lease.namedRank || !d.isRefusal(r) {
+	if r.err != nil || !r.assignment.namedRank || !d.isRefusal(r) {
 		return false
 	}
-	r.lease.cluster.mu.Lock()
-	defer r.lease.cluster.mu.Unlock()
-	return !r.lease.port.ranks[r.lease.Rank].isTaken
+	r.assignment.cluster.mu.Lock()
+	defer r.assignment.cluster.mu.Unlock()
+	return !r.assignment.port.ranks[r.assignment.Rank].isAccepted
 }
 
 func (d *round) isRefusal(r result) bool {
@@ -92,15 +92,15 @@ func (d *round) isRefusal(r result) bool {
 // server from the tried list, and returns that server's ID.
 func (d *round) sendAgainWithoutRank(r result) uint64 {
 	_ = r.response.Body.Close() // The response is discarded, so the error does not matter.
-	d.refusedRank = r.lease.port
-	d.tried = slices.DeleteFunc(d.tried, func(s *balancer.Record) bool { return s == r.lease.Record })
-	return r.lease.ID
+	d.refusedRank = r.assignment.port
+	d.tried = slices.DeleteFunc(d.tried, func(s *balancer.Record) bool { return s == r.assignment.Record })
+	return r.assignment.ID
 }
 
 // confirmRefusedRank checks whether a port that rejected the request with a rank has now served it without one. After
 // maxRankRefusals such cases for a rank, the port is treated as a single server.
-func (d *round) judgeRefusedRank(r result) {
-	at, p := r.lease, d.refusedRank
+func (d *round) confirmRefusedRank(r result) {
+	at, p := r.assignment, d.refusedRank
 	if at.port != p {
 		at = at.prefill
 	}
@@ -108,33 +108,33 @@ func (d *round) judgeRefusedRank(r result) {
 		return
 	}
 	if p.ranks[at.Rank].refusals.Add(1) >= maxRankRefusals {
-		d.cluster.makeOneServer(p)
+		d.cluster.mergeRanks(p)
 	}
 }
 
 // noteRankAccepted is called on the first output of a request that named its rank. The engine may have ignored the
 // rank, so the first call for a port also starts a probe to find out.
-func (l *assignment) noteRankTaken() {
-	c, s, p := l.cluster, l.server, l.port
+func (a *assignment) noteRankAccepted() {
+	c, s, p := a.cluster, a.server, a.port
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	p.ranks[s.Rank].isTaken = true
+	p.ranks[s.Rank].isAccepted = true
 	// Do not probe SGLang's prefill or decode servers, because older versions crash on a request without a bootstrap
 	// room.
-	if p.wasAskedForRanks || p.Engine == balancing.SGLang && c.role != "" {
+	if p.wasProbedForRanks || p.Engine == balancing.SGLang && c.role != "" {
 		return
 	}
-	p.wasAskedForRanks = true
+	p.wasProbedForRanks = true
 	go func() {
-		ctx, cancel := context.WithTimeout(context.Background(), rankQuestionTimeout)
+		ctx, cancel := context.WithTimeout(context.Background(), rankProbeTimeout)
 		defer cancel()
 		if s.Health.IgnoresRanks(ctx, c.settings.Balancing.HealthCheck.Model) {
-			c.makeOneServer(p)
+			c.mergeRanks(p)
 		}
 	}()
 }
 
-func (c *Cluster) makeOneServer(p *port) {
+func (c *Cluster) mergeRanks(p *port) {
 	if wasKnown := p.ignoresRanks.Swap(true); !wasKnown && c.metrics.OnOutdated != nil {
 		go c.metrics.OnOutdated(c.Name(), p.address)
 	}

@@ -55,8 +55,8 @@ func (c *Cluster) Ranks() (all []adminapi.Rank) {
 
 // addToLoadQuery adds each server's load, and whether it is unresponsive, to the reply to a load query that precedes a
 // scale-down. Prefill servers are included.
-func (c *Cluster) addToSurvey(survey *demand.Survey) {
+func (c *Cluster) addToLoadQuery(query *demand.Survey) {
 	c.eachServer(func(s *server) {
-		survey.Add(s.Address, demand.ServerState{Work: s.Load.Sequences(), Unresponsive: s.Health.IsUnresponsive()})
+		query.Add(s.Address, demand.ServerState{Work: s.Load.Sequences(), Unresponsive: s.Health.IsUnresponsive()})
 	})
 }

@@ -36,14 +36,14 @@ func (d *round) noteEffects(e resend.Ending) {
 // request. If no other server takes the request, the client gets the stream unchanged.
 func (d *round) endingOf(r result) resend.Ending {
 	e := r.ending()
-	if e != resend.Responded || r.response.StatusCode/100 != 2 || r.lease.failure == nil || !d.rules.ToModel {
+	if e != resend.Responded || r.response.StatusCode/100 != 2 || r.assignment.failure == nil || !d.rules.ToModel {
 		return e
 	}
 	d.readEffects()
 	if !d.rules.Harmless {
 		return e
 	}
-	return endingOfStart(r.lease, r.lease.failure, nil)
+	return endingOfStart(r.assignment, r.assignment.failure, nil)
 }
 
 // asEvidence returns the result and the Ending that the rollout's comparison of versions should see.
@@ -52,10 +52,10 @@ func (d *round) endingOf(r result) resend.Ending {
 // counts as a server error. A crash looks the same, but the comparison ignores a server that has crashed. A reset or a
 // timeout stays Broken, because the network can cause it.
 func (d *round) asEvidence(r result, e resend.Ending) (result, resend.Ending) {
-	wasClosed := e == resend.Broken && errors.Is(r.err, io.ErrUnexpectedEOF) && r.lease.answer.HasOpened()
+	wasClosed := e == resend.Broken && errors.Is(r.err, io.ErrUnexpectedEOF) && r.assignment.response.HasOpened()
 	if !wasClosed || !d.request.Call.Stores {
 		return r, e
 	}
-	r.lease.failure = &inference.Failure{Status: http.StatusBadGateway, Message: r.err.Error()}
+	r.assignment.failure = &inference.Failure{Status: http.StatusBadGateway, Message: r.err.Error()}
 	return r, resend.Errored
 }

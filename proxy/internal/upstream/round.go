@@ -25,7 +25,7 @@ type round struct {
 func (d *round) run(first uint64) (*http.Response, error) {
 	var noConnection error
 	for {
-		l, err := d.admit(first)
+		a, err := d.admit(first)
 		first = 0
 		switch {
 		case noConnection != nil && errors.Is(err, ErrNoServer):
@@ -33,7 +33,7 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		case err != nil:
 			return nil, err
 		}
-		r := d.sendUnderUniqueID(l)
+		r := d.sendUnderUniqueID(a)
 		e := d.endingOf(r)
 		d.noteEffects(e)
 		switch {
@@ -61,14 +61,14 @@ func (d *round) run(first uint64) (*http.Response, error) {
 }
 
 func (d *round) beforePick() {
-	if await := d.cluster.metrics.twin().BeforePick; await != nil {
+	if await := d.cluster.metrics.testHooks().BeforePick; await != nil {
 		await(d.message, d.request.Ticket.Server())
 	}
 }
 
-func (d *round) sendUnderUniqueID(l *assignment) result {
+func (d *round) sendUnderUniqueID(a *assignment) result {
 	sent := d.withUniqueID(d.message)
-	r := d.sender.send(sent, d.content, l, d.rules.Harmless)
+	r := d.sender.send(sent, d.content, a, d.rules.Harmless)
 	if r.err == nil && sent != d.message {
 		restoreID(r.response, sent, d.message)
 	}
@@ -94,33 +94,33 @@ func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	d.rules.Note(e)
 	d.compareFailure(d.asEvidence(r, e))
 	if !e.IsOfOneRank() {
-		picker := r.lease.cluster.picker
-		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.lease.Record), picker.WithPod(d.triedPrefill, r.lease.Record)
+		picker := r.assignment.cluster.picker
+		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.assignment.Record), picker.WithPod(d.triedPrefill, r.assignment.Record)
 	}
-	goesOn = d.rules.ToAnotherServer(e, r.lease.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
+	goesOn = d.rules.ToAnotherServer(e, r.assignment.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
 	d.reportToQuarantine(r, e)
 	if d.rules.ToModel && isUnexplained(e) {
-		d.doubts.Add(&r.lease.call)
+		d.unattributed.Add(&r.assignment.call)
 	}
 	if !goesOn {
-		d.doubts.AttributeWithoutResponse(d.client())
+		d.unattributed.AttributeWithoutResponse(d.client())
 	}
 	return goesOn
 }
 
 // deliver records that a server has served the request, and returns the response to pass to the client.
 func (d *round) deliver(r result) *http.Response {
-	d.compareAnswer(r)
+	d.compareResponse(r)
 	if d.refusedRank != nil {
-		d.judgeRefusedRank(r)
+		d.confirmRefusedRank(r)
 	}
 	// A response with a Content-Length is already complete on its server. Follow it only if the quarantine needs to
 	// know how it ends.
 	succeeds := d.runsEngine() && r.response.StatusCode/100 == 2
 	if succeeds && (r.response.ContentLength < 0 || d.request.Call.Quarantine.AwaitsSuccess()) {
-		r.response.Body = d.follow(r.lease, r.response.Body)
+		r.response.Body = d.follow(r.assignment, r.response.Body)
 	} else {
-		d.doubts.BlameExcept(r.lease.Health)
+		d.unattributed.BlameExcept(r.assignment.Health)
 	}
 	return r.response
 }

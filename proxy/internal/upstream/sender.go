@@ -15,7 +15,7 @@ type sender interface {
 	// send sends the request to the server that pick assigned, and marks that server as tried. content is the request
 	// body, or nil. A harmless request may be sent twice. The assignment is released on an error, or when the response
 	// is closed.
-	send(r *http.Request, content *body.Body, l *assignment, harmless bool) result
+	send(r *http.Request, content *body.Body, a *assignment, harmless bool) result
 	// hasAlternative reports whether another pick would find a healthy server. hasTriedAll reports whether it would
 	// find no server at all.
 	hasAlternative() bool
@@ -30,9 +30,9 @@ func (s plainSender) pick(first uint64) (*assignment, error) {
 	return s.cluster.pick(s.Delivery, first)
 }
 
-func (s plainSender) send(r *http.Request, content *body.Body, l *assignment, harmless bool) result {
-	response, err := s.try(r, content, l, harmless)
-	return result{lease: l, response: response, err: err}
+func (s plainSender) send(r *http.Request, content *body.Body, a *assignment, harmless bool) result {
+	response, err := s.attempt(r, content, a, harmless)
+	return result{assignment: a, response: response, err: err}
 }
 
 func (s plainSender) hasAlternative() bool {

@@ -21,9 +21,9 @@ import (
 // the client has received a status but no event yet, so another server's events can follow.
 type stream struct {
 	io.ReadCloser
-	ctx   context.Context
-	call  *responsewatch.Call
-	lease *assignment
+	ctx        context.Context
+	call       *responsewatch.Call
+	assignment *assignment
 	// pending is the round that can still retry the request on another server, or nil. It has its own reader for the
 	// request body.
 	pending *round
@@ -31,16 +31,16 @@ type stream struct {
 	ended bool
 }
 
-func (d *round) follow(l *assignment, answer io.ReadCloser) io.ReadCloser {
-	s := &stream{ReadCloser: answer, ctx: d.message.Context(), call: d.request.Call, lease: l}
+func (d *round) follow(a *assignment, response io.ReadCloser) io.ReadCloser {
+	s := &stream{ReadCloser: response, ctx: d.message.Context(), call: d.request.Call, assignment: a}
 	d.request.Call.Quarantine.Identify()
 	// A failure can arrive together with the first token. Report it now, because a list of prompts then cancels its
 	// other parts before it reads this part.
 	if s.call.Failure != nil {
 		s.end(nil)
 	}
-	if !d.rules.AfterHeaders(d.sender.isPaired(), d.content) || !l.answer.Pending() {
-		d.doubts.BlameExcept(l.Health)
+	if !d.rules.AfterHeaders(d.sender.isPaired(), d.content) || !a.response.Pending() {
+		d.unattributed.BlameExcept(a.Health)
 		return s
 	}
 	s.pending = new(*d)
@@ -63,27 +63,27 @@ func (s *stream) Read(p []byte) (int, error) {
 // awaitStart waits for the next bytes of a stream that can still be retried. If they show a failure, it retries the
 // request on another server where the rules allow that.
 func (s *stream) awaitStart() {
-	d, l := s.pending, s.lease
-	err := l.answer.Await()
-	if err == nil && l.answer.Pending() {
+	d, a := s.pending, s.assignment
+	err := a.response.Await()
+	if err == nil && a.response.Pending() {
 		return // Only a keep-alive has arrived.
 	}
 	defer s.stopPending()
-	e := endingOfStart(l, s.call.Failure, err)
+	e := endingOfStart(a, s.call.Failure, err)
 	d.noteEffects(e)
 	switch {
 	case s.ctx.Err() != nil:
 		return
-	case e == resend.Responded && d.mayBeRefusedByVersion(result{lease: l}):
+	case e == resend.Responded && d.mayBeRefusedByVersion(result{assignment: a}):
 		e = resend.Refused
 	case e == resend.Responded:
-		d.doubts.BlameExcept(l.Health)
+		d.unattributed.BlameExcept(a.Health)
 		return
 	case err != nil:
-		l.noteError(l.answer.Context(), d.content, err)
+		a.noteError(a.response.Context(), d.content, err)
 	}
 	s.ended = true
-	goesOn := d.handleFailure(result{lease: l, err: err}, e)
+	goesOn := d.handleFailure(result{assignment: a, err: err}, e)
 	if !goesOn {
 		return
 	}
@@ -92,14 +92,14 @@ func (s *stream) awaitStart() {
 	s.ReadCloser = s.continueWith(d.run(0))
 }
 
-func endingOfStart(l *assignment, failure *inference.Failure, err error) resend.Ending {
+func endingOfStart(a *assignment, failure *inference.Failure, err error) resend.Ending {
 	switch {
 	case err != nil:
 		return endingOfError(err)
-	case failure == nil, failure.ByClient(), l.answer.HasOutput():
+	case failure == nil, failure.ByClient(), a.response.HasOutput():
 		return resend.Responded
 	}
-	return cmp.Or(l.reported, endingOfStatus(failure.Status))
+	return cmp.Or(a.reported, endingOfStatus(failure.Status))
 }
 
 // continueWith takes the result of a retry and returns the body that continues the stream: the new server's events, or
@@ -133,9 +133,9 @@ func (s *stream) end(err error) {
 	s.ended = true
 	switch failure := s.call.Failure; {
 	case s.ctx.Err() != nil:
-		reportAbandoned(s.call, result{lease: s.lease})
+		reportAbandoned(s.call, result{assignment: s.assignment})
 	case failure != nil && !failure.ByClient() && !failure.Full():
-		s.reportToQuarantine(failure.EngineEnded() || s.lease.reported == resend.Dead)
+		s.reportToQuarantine(failure.EngineEnded() || s.assignment.reported == resend.Dead)
 	case s.call.AbortStatus() == responsewatch.AbortedByServer:
 		s.reportToQuarantine(false)
 	case s.call.FailureStatus() != 0:
@@ -146,9 +146,9 @@ func (s *stream) end(err error) {
 	}
 }
 
-func (s *stream) reportToQuarantine(saysDead bool) {
+func (s *stream) reportToQuarantine(reportedCrash bool) {
 	tracked := &s.call.Quarantine
-	tracked.Failed(s.lease.call.AsFailure(requestquarantine.Failure{ReportedCrash: saysDead, WasCut: true}, tracked.IsolationState())...)
+	tracked.Failed(s.assignment.call.AsFailure(requestquarantine.Failure{ReportedCrash: reportedCrash, WasCut: true}, tracked.IsolationState())...)
 }
 
 func (s *stream) stopPending() {
@@ -161,7 +161,7 @@ func (s *stream) stopPending() {
 func (s *stream) Close() error {
 	if !s.ended {
 		s.ended = true
-		reportAbandoned(s.call, result{lease: s.lease})
+		reportAbandoned(s.call, result{assignment: s.assignment})
 	}
 	s.stopPending()
 	return s.ReadCloser.Close()

@@ -41,28 +41,28 @@ func (d *round) isComparable() bool { return d.versions() != nil && d.rules.Harm
 
 // assignByVersion assigns the next server and records its rollout version. After a failure on a new or failed version,
 // it chooses an old server if one is available.
-func (d *round) leaseByVersion(first uint64) (*assignment, error) {
+func (d *round) assignByVersion(first uint64) (*assignment, error) {
 	restore := d.skipUnwantedVersions()
 	defer restore()
-	l, err := d.leaseSampleOrNext(first)
+	a, err := d.assignSampleOrNext(first)
 	d.version, d.prefill = balancing.OldVersion, nil
-	if l == nil || d.versions() == nil {
-		return l, err
+	if a == nil || d.versions() == nil {
+		return a, err
 	}
-	d.version, d.pickedAt = l.Version, time.Now()
-	if l.prefill != nil {
-		d.version, d.prefill = max(d.version, l.prefill.Version), l.prefill.server
+	d.version, d.pickedAt = a.Version, time.Now()
+	if a.prefill != nil {
+		d.version, d.prefill = max(d.version, a.prefill.Version), a.prefill.server
 	}
-	return l, err
+	return a, err
 }
 
 // assignSampleOrNext assigns the next server, but deliberately sends some first attempts to a new server of a rollout:
 // retests, and samples for a server that the balancer avoids because of its errors. The comparison would otherwise get
 // too few results before the rollout moves on. This costs the client little, because a failure is retried on an old
 // server.
-func (d *round) leaseSampleOrNext(first uint64) (*assignment, error) {
-	if d.count > 0 || !d.isCounted() || d.standing() != (requestquarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
-		return d.leaseNext(d.sender, first)
+func (d *round) assignSampleOrNext(first uint64) (*assignment, error) {
+	if d.count > 0 || !d.isCounted() || d.isolationState() != (requestquarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
+		return d.assignNext(d.sender, first)
 	}
 	for role := d.cluster; role != nil; role = role.prefill {
 		sample := d.drawSample(role.picker, time.Now())
@@ -70,13 +70,13 @@ func (d *round) leaseSampleOrNext(first uint64) (*assignment, error) {
 			continue
 		}
 		restore := d.skip(d.cluster.allBut(sample), d.cluster.prefill.allBut(sample))
-		l, err := d.leaseNext(d.sender, 0)
+		a, err := d.assignNext(d.sender, 0)
 		restore()
 		if err == nil {
-			return l, nil
+			return a, nil
 		}
 	}
-	return d.leaseNext(d.sender, first)
+	return d.assignNext(d.sender, first)
 }
 
 // drawSample returns the new server that should get the request, or nil if the balancer should choose.
@@ -148,8 +148,8 @@ func (d *round) mayBeRefusedByVersion(r result) bool {
 // failureOf returns the error that a server sent instead of any output, or nil. It ignores a rejection of the usage
 // option that the proxy added, since the client's request works without that option.
 func (d *round) failureOf(r result) *inference.Failure {
-	f := r.lease.failure
-	if f == nil || r.lease.answer.HasOutput() || d.request.Call.HasAddedOption && resend.NamesUsageOption(f.Message) {
+	f := r.assignment.failure
+	if f == nil || r.assignment.response.HasOutput() || d.request.Call.HasAddedOption && resend.NamesUsageOption(f.Message) {
 		return nil
 	}
 	return f

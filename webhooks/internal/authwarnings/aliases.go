@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-var warnAliasGuards = validating.Rule{
+var warnAliasPolicies = validating.Rule{
 	ID: "alias-guards", Effect: validating.Warns, Field: "spec.gatewayRef.aliases, spec.gatewayRef.paths, spec.gatewayRef.cors, spec.targetRefs (TokenPolicy)",
 	Requirement: "models that share an alias should have the same access policies",
 	Example:     "a canary's HTTPRoute is missing from a policy with allowedClients",
@@ -52,7 +52,7 @@ func (a Aliases) Warnings(applied metav1.Object) (warnings []validating.Warning)
 	}
 	for _, other := range a.Models {
 		for _, d := range aliaspolicydiff.Compare(model, other, a.Policies) {
-			warnings = append(warnings, warn(warnAliasGuards, d.Field, "%s", d.Message))
+			warnings = append(warnings, warn(warnAliasPolicies, d.Field, "%s", d.Message))
 		}
 	}
 	return warnings
@@ -69,7 +69,7 @@ func (a Aliases) policyWarnings(policy *gangwayv1alpha1.TokenPolicy) (warnings [
 				isNamed := policies.NamesPartOf(policy, model.Route) || policies.NamesPartOf(policy, other.Route)
 				isNew := !slices.Contains(aliaspolicydiff.Compare(model, other, a.Policies), d)
 				if d.Field == aliaspolicydiff.ClientsField && (isNamed || isNew) {
-					warnings = append(warnings, warn(warnAliasGuards, "spec.targetRefs", "%s", d.Message))
+					warnings = append(warnings, warn(warnAliasPolicies, "spec.targetRefs", "%s", d.Message))
 				}
 			}
 		}

@@ -26,7 +26,7 @@ func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, 
 	if _, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy); !isPolicy && AliasMemberOf(applied) == nil {
 		return a, nil
 	}
-	byGateway, err := r.sharersByGateway(ctx, applied.GetNamespace())
+	byGateway, err := r.aliasMembersByGateway(ctx, applied.GetNamespace())
 	if err != nil || len(byGateway) == 0 {
 		return a, err
 	}
@@ -63,7 +63,7 @@ func (r Reader) Aliases(ctx context.Context, applied metav1.Object) (a Aliases, 
 	return a, nil
 }
 
-func (r Reader) sharersByGateway(ctx context.Context, namespace string) (_ map[client.ObjectKey][]*aliaspolicydiff.Model, err error) {
+func (r Reader) aliasMembersByGateway(ctx context.Context, namespace string) (_ map[client.ObjectKey][]*aliaspolicydiff.Model, err error) {
 	byGateway := map[client.ObjectKey][]*aliaspolicydiff.Model{}
 	for _, all := range []client.ObjectList{&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}} {
 		err = errors.Join(err, list(ctx, r.Live, all, client.InNamespace(namespace)), meta.EachListItem(all, func(o runtime.Object) error {

@@ -39,8 +39,8 @@ var (
 // Rules returns the rules of this package, for the documentation.
 func Rules() []validating.Rule {
 	return []validating.Rule{
-		warnChallenge, warnOpenModel, warnNoStore, warnPriceOfNoModel, warnUnknownClient, warnNobodyAllowed, warnNoCommonCredential, warnNotPrivate,
-		warnAliasGuards, warnUnlimitedClient, warnRouteCredentials,
+		warnChallenge, warnOpenModel, warnNoValkey, warnPriceOfNoModel, warnUnknownClient, warnNobodyAllowed, warnNoCommonCredential, warnNotPrivate,
+		warnAliasPolicies, warnUnlimitedClient, warnRouteCredentials,
 	}
 }
 
@@ -72,7 +72,7 @@ func Warnings(applied metav1.Object, s State) []validating.Warning {
 	case *gatewayv1.Gateway:
 		return append(s.challengeWarnings("spec.listeners"), s.openModelWarnings("spec.listeners", applied.GetNamespace())...)
 	case *gangwayv1alpha1.TokenPolicy:
-		return slices.Concat(s.challengeWarnings("spec.targetRefs"), s.openModelWarnings("spec.targetRefs", o.Namespace), s.storeWarnings(o))
+		return slices.Concat(s.challengeWarnings("spec.targetRefs"), s.openModelWarnings("spec.targetRefs", o.Namespace), s.valkeyWarnings(o))
 	case *gatewayv1.HTTPRoute:
 		return s.openModelWarnings("spec.parentRefs", applied.GetNamespace())
 	default:
@@ -83,8 +83,8 @@ func Warnings(applied metav1.Object, s State) []validating.Warning {
 // authPolicyFor returns the name of a TokenPolicy that requires an API key or token on the given listener or route
 // rule, or on a level above it. It returns "" if there is none. A policy that loses a conflict also counts, because its
 // target then fails closed.
-func (s State) guardOf(stop policies.Level) string {
-	levels := policies.Levels(s.parent().gateway, stop)
+func (s State) authPolicyFor(level policies.Level) string {
+	levels := policies.Levels(s.parent().gateway, level)
 	for i := range s.Policies {
 		if p := &s.Policies[i]; policies.Authenticates(&p.Spec) && policies.Names(p, levels...) {
 			return p.Name
@@ -93,7 +93,9 @@ func (s State) guardOf(stop policies.Level) string {
 	return ""
 }
 
-func (s State) guardOfListener(l gatewayv1.Listener) string { return s.guardOf(s.parent().levelOf(l)) }
+func (s State) authPolicyForListener(l gatewayv1.Listener) string {
+	return s.authPolicyFor(s.parent().levelOf(l))
+}
 
 func (s State) parent() parent { return gatewayAsParent(s.Gateway) }
 
@@ -102,15 +104,15 @@ func isHTTP(l gatewayv1.Listener) bool {
 }
 
 // listeners splits the Gateway's HTTP and HTTPS listeners into those that require authentication and those that do not.
-func (s State) listeners() (guarded, open []gatewayv1.Listener) {
+func (s State) listeners() (protected, open []gatewayv1.Listener) {
 	for _, l := range s.Gateway.Spec.Listeners {
 		switch {
 		case !isHTTP(l):
-		case s.guardOfListener(l) != "":
-			guarded = append(guarded, l)
+		case s.authPolicyForListener(l) != "":
+			protected = append(protected, l)
 		default:
 			open = append(open, l)
 		}
 	}
-	return guarded, open
+	return protected, open
 }

@@ -40,7 +40,7 @@ const (
 	annotationClusterIssuer = "cert-manager.io/cluster-issuer"
 )
 
-func (i *Issuer) isAskedBy(g *gatewayv1.Gateway) bool {
+func (i *Issuer) isRequestedBy(g *gatewayv1.Gateway) bool {
 	if i.Namespace == "" {
 		return g.Annotations[annotationClusterIssuer] == i.Name
 	}
@@ -60,7 +60,7 @@ func (s State) getsChallenges(l gatewayv1.Listener) bool {
 	awaitsIssuer := s.Gateway.Annotations[annotationIssuer] != "" || s.Gateway.Annotations[annotationClusterIssuer] != ""
 	for i := range s.Issuers {
 		parents, createsRoutes := s.Issuers[i].solverRoutes()
-		isAsked := s.Issuers[i].isAskedBy(s.Gateway)
+		isAsked := s.Issuers[i].isRequestedBy(s.Gateway)
 		// A solver without parentRefs uses the Gateway that requested the certificate.
 		if s.parent().isSelected(parents, s.Gateway.Namespace, l) || isAsked && createsRoutes && len(parents) == 0 {
 			return true
@@ -71,12 +71,12 @@ func (s State) getsChallenges(l gatewayv1.Listener) bool {
 }
 
 func (s State) challengeWarnings(field string) []validating.Warning {
-	guarded, open := s.listeners()
-	refusing := slices.IndexFunc(guarded, s.getsChallenges)
-	if refusing < 0 || slices.ContainsFunc(open, s.getsChallenges) {
+	protected, open := s.listeners()
+	rejecting := slices.IndexFunc(protected, s.getsChallenges)
+	if rejecting < 0 || slices.ContainsFunc(open, s.getsChallenges) {
 		return nil
 	}
-	l := guarded[refusing]
+	l := protected[rejecting]
 	return []validating.Warning{warn(warnChallenge, field, "TokenPolicy %q rejects them with 401 on listener %q of Gateway %q: %s",
-		s.guardOfListener(l), l.Name, s.Gateway.Name, warnChallenge.Fix)}
+		s.authPolicyForListener(l), l.Name, s.Gateway.Name, warnChallenge.Fix)}
 }

@@ -49,7 +49,7 @@ func routeOf(o client.Object) Route {
 			Namespace: new(gatewayv1.Namespace(in.Ref.Namespace)), Name: gatewayv1.ObjectName(in.Ref.Name), SectionName: new(gatewayv1.SectionName(in.Ref.SectionName)),
 		}}
 	}
-	if h, isRoute := o.(*gatewayv1.HTTPRoute); isRoute && !isOfModel(h) {
+	if h, isRoute := o.(*gatewayv1.HTTPRoute); isRoute && !isOwnedByModel(h) {
 		r.parents, r.hosts = h.Spec.ParentRefs, h.Spec.Hostnames
 		for _, rule := range h.Spec.Rules {
 			if slices.ContainsFunc(rule.BackendRefs, isModel) {
@@ -64,7 +64,7 @@ func isModel(backend gatewayv1.HTTPBackendRef) bool {
 	return slices.Contains(modelKinds, ptr.Deref(backend.Kind, "Service"))
 }
 
-func isOfModel(h *gatewayv1.HTTPRoute) bool {
+func isOwnedByModel(h *gatewayv1.HTTPRoute) bool {
 	owner := metav1.GetControllerOf(h)
 	return owner != nil && slices.Contains(modelKinds, gatewayv1.Kind(owner.Kind))
 }
@@ -91,14 +91,14 @@ func (s State) openListenerOf(r Route) (gatewayv1.SectionName, bool) {
 // listener. It names only objects in the given namespace, because the requester may not be allowed to read other
 // namespaces.
 func (s State) openModelWarnings(field, namespace string) (warnings []validating.Warning) {
-	guarded, _ := s.listeners()
-	if len(guarded) == 0 {
+	protected, _ := s.listeners()
+	if len(protected) == 0 {
 		return nil
 	}
 	for _, r := range s.Routes {
 		listener, isOnOpenListener := s.openListenerOf(r)
 		hasOpenRule := slices.ContainsFunc(r.rules, func(rule gatewayv1.SectionName) bool {
-			return s.guardOf(policies.NewLevel("HTTPRoute", r.namespace, r.name, string(rule))) == ""
+			return s.authPolicyFor(policies.NewLevel("HTTPRoute", r.namespace, r.name, string(rule))) == ""
 		})
 		if !isOnOpenListener || !hasOpenRule {
 			continue
@@ -109,7 +109,7 @@ func (s State) openModelWarnings(field, namespace string) (warnings []validating
 		}
 		w := warn(warnOpenModel, field, "%s is accessible without an API key on listener %q: give it %s, "+
 			"or give its HTTPRoute a TokenPolicy with apiKeys",
-			subject, listener, r.placeAmong(guarded))
+			subject, listener, r.attachmentAdvice(protected))
 		if !slices.Contains(warnings, w) {
 			warnings = append(warnings, w)
 		}
@@ -118,7 +118,7 @@ func (s State) openModelWarnings(field, namespace string) (warnings []validating
 }
 
 // attachmentAdvice returns, for use in a warning, the settings that would attach the route to one of the listeners.
-func (r Route) placeAmong(listeners []gatewayv1.Listener) string {
+func (r Route) attachmentAdvice(listeners []gatewayv1.Listener) string {
 	if i := slices.IndexFunc(listeners, r.matchesHostOf); i >= 0 {
 		return fmt.Sprintf("sectionName: %s", listeners[i].Name)
 	}

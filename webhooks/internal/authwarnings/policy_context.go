@@ -34,9 +34,9 @@ type PolicyContext struct {
 }
 
 // objectOf returns the model or HTTPRoute that a policy target names, or nil if there is none.
-func (s PolicyContext) objectOf(t policies.Target) client.Object {
-	for _, o := range s.Objects {
-		if t.Kind == "HTTPRoute" && o.GetNamespace() == s.Policy.Namespace && o.GetName() == t.Name && len(routeOf(o).parents) > 0 {
+func (pc PolicyContext) objectOf(t policies.Target) client.Object {
+	for _, o := range pc.Objects {
+		if t.Kind == "HTTPRoute" && o.GetNamespace() == pc.Policy.Namespace && o.GetName() == t.Name && len(routeOf(o).parents) > 0 {
 			return o
 		}
 	}
@@ -45,10 +45,10 @@ func (s PolicyContext) objectOf(t policies.Target) client.Object {
 
 // parents returns the known Gateways and their ListenerSets. It omits a ListenerSet whose Gateway is unknown, because
 // the policies above that ListenerSet are unknown too.
-func (s PolicyContext) parents() (all []parent) {
-	for _, g := range s.Gateways {
+func (pc PolicyContext) parents() (all []parent) {
+	for _, g := range pc.Gateways {
 		all = append(all, gatewayAsParent(g))
-		for _, set := range s.ListenerSets {
+		for _, set := range pc.ListenerSets {
 			if g.Spec.AllowedListeners != nil && policies.GatewayOf(set) == client.ObjectKeyFromObject(g) {
 				all = append(all, setAsParent(set))
 			}
@@ -59,44 +59,44 @@ func (s PolicyContext) parents() (all []parent) {
 
 // authenticatorChains returns, for each path by which requests reach the policy, the authenticators that run before the
 // policy. isComplete is false if there may be other paths.
-func (s PolicyContext) ways() (ways []tokenpolicycheck.AuthenticatorChain, areAll bool) {
-	paths, areAll := s.paths()
+func (pc PolicyContext) authenticatorChains() (chains []tokenpolicycheck.AuthenticatorChain, isComplete bool) {
+	paths, isComplete := pc.paths()
 	for _, levels := range paths {
-		ways = append(ways, s.wayThrough(levels))
+		chains = append(chains, pc.authenticatorsBefore(levels))
 	}
-	return ways, areAll
+	return chains, isComplete
 }
 
 // paths returns the sequences of policy attachment levels (such as Gateway, listener and route) that requests pass
 // through to reach each of the policy's targets. isComplete is false if there may be other paths.
-func (s PolicyContext) paths() (paths [][]policies.Level, areAll bool) {
-	areAll = true
-	parents := s.parents()
-	for _, t := range policies.TargetsOf(s.Policy) {
-		target := t.In(s.Policy.Namespace)
+func (pc PolicyContext) paths() (paths [][]policies.Level, isComplete bool) {
+	isComplete = true
+	parents := pc.parents()
+	for _, t := range policies.TargetsOf(pc.Policy) {
+		target := t.In(pc.Policy.Namespace)
 		isTarget := func(p parent) bool { return p.Level == target.Whole() }
-		switch o, i := s.objectOf(t), slices.IndexFunc(parents, isTarget); {
+		switch o, i := pc.objectOf(t), slices.IndexFunc(parents, isTarget); {
 		case t.Kind == "Gateway": // A Gateway is the top level, so its path is known even if it does not exist yet.
 			paths = append(paths, policies.Levels(target.NamespacedName, target))
 		case i >= 0:
 			paths = append(paths, policies.Levels(parents[i].gateway, target))
 		case o == nil:
-			areAll = false
+			isComplete = false
 		default:
 			r := routeOf(o)
 			for _, ref := range r.parents {
-				found := s.pathsFrom(ref, r, target)
-				paths, areAll = append(paths, found...), areAll && len(found) > 0
+				found := pc.pathsFrom(ref, r, target)
+				paths, isComplete = append(paths, found...), isComplete && len(found) > 0
 			}
 		}
 	}
-	return paths, areAll
+	return paths, isComplete
 }
 
 // pathsFrom returns one sequence of policy attachment levels, ending at target, for each HTTP or HTTPS listener that
 // the route's parentRef selects.
-func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
-	for _, p := range s.parents() {
+func (pc PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target policies.Level) (paths [][]policies.Level) {
+	for _, p := range pc.parents() {
 		for _, l := range p.listeners {
 			if isHTTP(l) && p.serves(l, r, ref) {
 				paths = append(paths, policies.Levels(p.gateway, p.levelOf(l), target))
@@ -108,23 +108,23 @@ func (s PolicyContext) pathsFrom(ref gatewayv1.ParentReference, r Route, target 
 
 // authenticatorsBefore returns the authenticators of the TokenPolicies that apply before this policy on the given
 // levels.
-func (s PolicyContext) wayThrough(levels []policies.Level) (way tokenpolicycheck.AuthenticatorChain) {
-	for _, p := range policies.TokenPoliciesOn(s.Policies, levels...) {
-		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {
+func (pc PolicyContext) authenticatorsBefore(levels []policies.Level) (chain tokenpolicycheck.AuthenticatorChain) {
+	for _, p := range policies.TokenPoliciesOn(pc.Policies, levels...) {
+		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(pc.Policy) {
 			break
 		}
 		if f := tokenpolicycheck.NewAuthenticator(p, nil); f != nil {
-			way = append(way, f)
+			chain = append(chain, f)
 		}
 	}
-	return way
+	return chain
 }
 
 // losesConflict reports whether another TokenPolicy takes precedence over this policy on any of its targets.
-func (s PolicyContext) losesConflict() bool {
-	return slices.ContainsFunc(policies.TargetsOf(s.Policy), func(t policies.Target) bool {
-		inForce := policies.TokenPoliciesOn(s.Policies, t.In(s.Policy.Namespace))
-		return len(inForce) > 0 && inForce[0].Name != s.Policy.Name
+func (pc PolicyContext) losesConflict() bool {
+	return slices.ContainsFunc(policies.TargetsOf(pc.Policy), func(t policies.Target) bool {
+		inForce := policies.TokenPoliciesOn(pc.Policies, t.In(pc.Policy.Namespace))
+		return len(inForce) > 0 && inForce[0].Name != pc.Policy.Name
 	})
 }
 
@@ -137,16 +137,16 @@ type backend struct {
 }
 
 // backends returns the backends that the policy covers. isComplete is false if there may be others.
-func (s PolicyContext) backends() (all []backend, areAll bool) {
-	for _, t := range policies.TargetsOf(s.Policy) {
+func (pc PolicyContext) backends() (all []backend, isComplete bool) {
+	for _, t := range policies.TargetsOf(pc.Policy) {
 		isTarget := func(g *gatewayv1.Gateway) bool {
-			return t.Kind == "Gateway" && g.Namespace == s.Policy.Namespace && g.Name == t.Name
+			return t.Kind == "Gateway" && g.Namespace == pc.Policy.Namespace && g.Name == t.Name
 		}
-		switch o, i := s.objectOf(t), slices.IndexFunc(s.Gateways, isTarget); {
+		switch o, i := pc.objectOf(t), slices.IndexFunc(pc.Gateways, isTarget); {
 		case o != nil:
 			all = append(all, backendsOf(o, t.Section)...)
 		case i >= 0:
-			all = append(all, s.backendsOn(s.Gateways[i], t.Section)...)
+			all = append(all, pc.backendsOn(pc.Gateways[i], t.Section)...)
 		default:
 			return nil, false
 		}
@@ -156,9 +156,9 @@ func (s PolicyContext) backends() (all []backend, areAll bool) {
 
 // backendsOn returns the backends of the routes on one listener of a Gateway, or on the whole Gateway if listener is
 // "".
-func (s PolicyContext) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
+func (pc PolicyContext) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
 	isListenerSet := func(ref gatewayv1.ParentReference) bool { return ptr.Deref(ref.Kind, "") == "ListenerSet" }
-	for _, o := range s.Objects {
+	for _, o := range pc.Objects {
 		r := routeOf(o)
 		isServed := slices.ContainsFunc(g.Spec.Listeners, func(l gatewayv1.Listener) bool {
 			return (listener == "" || listener == string(l.Name)) && gatewayAsParent(g).serves(l, r, r.parents...)

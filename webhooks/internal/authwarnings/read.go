@@ -83,7 +83,7 @@ func (r Reader) gatewaysOfIssuer(ctx context.Context, issuer *Issuer) (gateways 
 	for i := range all.Items {
 		g := &all.Items[i]
 		isNamed := slices.ContainsFunc(parents, func(ref gatewayv1.ParentReference) bool { return string(ref.Name) == g.Name })
-		if isNamed || createsRoutes && issuer.isAskedBy(g) {
+		if isNamed || createsRoutes && issuer.isRequestedBy(g) {
 			gateways = append(gateways, g)
 		}
 	}
@@ -101,8 +101,8 @@ func (r Reader) State(ctx context.Context, g *gatewayv1.Gateway, applied metav1.
 	if err != nil {
 		return s, err
 	}
-	guarded, open := s.listeners()
-	if len(guarded) == 0 {
+	protected, open := s.listeners()
+	if len(protected) == 0 {
 		return s, nil
 	}
 	if o, isObject := applied.(client.Object); isObject {

@@ -49,11 +49,11 @@ var (
 )
 
 // Warnings returns the warnings about the TokenPolicy's prices, clients and per-user limits.
-func (s PolicyContext) Warnings() []validating.Warning {
-	if s.losesConflict() {
+func (pc PolicyContext) Warnings() []validating.Warning {
+	if pc.losesConflict() {
 		return nil // The policy-conflict rule already warns that the policy has no effect.
 	}
-	return slices.Concat(s.priceWarnings(), s.clientWarnings(), s.notPrivateWarnings(), s.userScopeWarnings())
+	return slices.Concat(pc.priceWarnings(), pc.clientWarnings(), pc.notPrivateWarnings(), pc.userScopeWarnings())
 }
 
 func warnOf(rule validating.Rule, mistakes []tokenpolicycheck.Mistake) (warnings []validating.Warning) {
@@ -65,21 +65,21 @@ func warnOf(rule validating.Rule, mistakes []tokenpolicycheck.Mistake) (warnings
 
 // priceWarnings warns about prices that do not match any model. It returns nothing while the policy has no backends,
 // because a new Gateway should get its API keys before its models.
-func (s PolicyContext) priceWarnings() []validating.Warning {
-	backends, areAll := s.backends()
-	if !areAll || len(backends) == 0 {
+func (pc PolicyContext) priceWarnings() []validating.Warning {
+	backends, isComplete := pc.backends()
+	if !isComplete || len(backends) == 0 {
 		return nil
 	}
 	matching := sets.New[string]()
 	for _, b := range backends {
 		matching.Insert(slices.Collect(spending.PriceNames(b.ID))...)
 	}
-	return warnOf(warnPriceOfNoModel, tokenpolicycheck.UnmatchedPrices(&s.Policy.Spec, matching.Has, func() []tokenpolicycheck.Model { return s.modelsAmong(backends) }))
+	return warnOf(warnPriceOfNoModel, tokenpolicycheck.UnmatchedPrices(&pc.Policy.Spec, matching.Has, func() []tokenpolicycheck.Model { return pc.modelsAmong(backends) }))
 }
 
 // modelsAmong returns the backends that are models, and adds the model names that their engines serve. Like the
 // policy's status, the result includes models that other namespaces have attached to the policy's Gateway.
-func (s PolicyContext) modelsAmong(backends []backend) (models []tokenpolicycheck.Model) {
+func (pc PolicyContext) modelsAmong(backends []backend) (models []tokenpolicycheck.Model) {
 	ids := sets.New[string]()
 	for _, b := range backends {
 		if b.isModel {
@@ -87,7 +87,7 @@ func (s PolicyContext) modelsAmong(backends []backend) (models []tokenpolicychec
 			ids.Insert(b.ID)
 		}
 	}
-	for _, o := range s.Objects {
+	for _, o := range pc.Objects {
 		id := client.ObjectKeyFromObject(o).String()
 		if in, isModel := route.For(o); isModel && ids.Has(id) {
 			models = append(models, tokenpolicycheck.Model{ID: id, Kind: in.Owner.Kind, Names: tokenpolicycheck.ServedNames(o)})
@@ -96,16 +96,16 @@ func (s PolicyContext) modelsAmong(backends []backend) (models []tokenpolicychec
 	return models
 }
 
-func (s PolicyContext) clientWarnings() []validating.Warning {
-	ways, areAll := s.ways()
-	own, nearest := tokenpolicycheck.NewAuthenticator(s.Policy, nil), tokenpolicycheck.NearestAuthenticators(ways)
+func (pc PolicyContext) clientWarnings() []validating.Warning {
+	chains, isComplete := pc.authenticatorChains()
+	own, nearest := tokenpolicycheck.NewAuthenticator(pc.Policy, nil), tokenpolicycheck.NearestAuthenticators(chains)
 	switch {
 	case own != nil:
-		return append(warnOf(warnUnknownClient, tokenpolicycheck.UnknownClients(s.Policy, own)), warnOf(warnNoCommonCredential, tokenpolicycheck.NoCommonCredential(own, ways))...)
-	case len(s.Policy.Spec.AllowedClients) > 0 && len(nearest) < len(ways):
+		return append(warnOf(warnUnknownClient, tokenpolicycheck.UnknownClients(pc.Policy, own)), warnOf(warnNoCommonCredential, tokenpolicycheck.NoCommonCredential(own, chains))...)
+	case len(pc.Policy.Spec.AllowedClients) > 0 && len(nearest) < len(chains):
 		return []validating.Warning{warn(warnNobodyAllowed, "spec.allowedClients", "%s", warnNobodyAllowed.Fix)}
-	case areAll:
-		return warnOf(warnUnknownClient, tokenpolicycheck.UnknownClients(s.Policy, nearest...))
+	case isComplete:
+		return warnOf(warnUnknownClient, tokenpolicycheck.UnknownClients(pc.Policy, nearest...))
 	}
 	return nil
 }
@@ -113,14 +113,14 @@ func (s PolicyContext) clientWarnings() []validating.Warning {
 // notPrivateWarnings warns if clients[].models appears to be meant to make a model private, which it does not do. That
 // is the case if every such list contains all model names of the policy's targets, and so restricts nothing. Other
 // entries in clients do have an effect, so they only get a note in the policy's status.
-func (s PolicyContext) notPrivateWarnings() []validating.Warning {
-	spec := &s.Policy.Spec
+func (pc PolicyContext) notPrivateWarnings() []validating.Warning {
+	spec := &pc.Policy.Spec
 	if len(spec.AllowedClients) > 0 || policies.Authenticates(spec) {
 		return nil
 	}
 	var names []string
-	for _, t := range policies.TargetsOf(s.Policy) {
-		in, _ := route.For(s.objectOf(t))
+	for _, t := range policies.TargetsOf(pc.Policy) {
+		in, _ := route.For(pc.objectOf(t))
 		if len(in.Models) == 0 {
 			return nil
 		}

@@ -18,24 +18,24 @@ var warnUnlimitedClient = validating.Rule{
 // userScopeWarnings warns if a policy with scope: user leaves a client's total usage unlimited. It considers the
 // policies above this policy and on each listener. Policies on routes do not count for a policy above them, because the
 // next model to be added would be unlimited.
-func (s PolicyContext) userScopeWarnings() []validating.Warning {
-	if s.Policy.Spec.Scope != tokenpolicy.ScopeUser {
+func (pc PolicyContext) userScopeWarnings() []validating.Warning {
+	if pc.Policy.Spec.Scope != tokenpolicy.ScopeUser {
 		return nil
 	}
 	var chains [][]*gangwayv1alpha1.TokenPolicy
-	paths, _ := s.paths() // An unknown path does not cause a warning.
+	paths, _ := pc.paths() // An unknown path does not cause a warning.
 	for _, path := range paths {
-		for _, levels := range s.toListeners(path) {
-			chains = append(chains, policies.TokenPoliciesOn(s.Policies, levels...))
+		for _, levels := range pc.toListeners(path) {
+			chains = append(chains, policies.TokenPoliciesOn(pc.Policies, levels...))
 		}
 	}
-	return warnOf(warnUnlimitedClient, tokenpolicycheck.UnlimitedClients(s.Policy, chains))
+	return warnOf(warnUnlimitedClient, tokenpolicycheck.UnlimitedClients(pc.Policy, chains))
 }
 
 // toListeners expands a path that ends at a whole Gateway or ListenerSet into one path per HTTP or HTTPS listener. It
 // returns any other path unchanged.
-func (s PolicyContext) toListeners(path []policies.Level) (extended [][]policies.Level) {
-	for _, p := range s.parents() {
+func (pc PolicyContext) toListeners(path []policies.Level) (extended [][]policies.Level) {
+	for _, p := range pc.parents() {
 		for _, l := range p.listeners {
 			if p.Level == path[len(path)-1] && isHTTP(l) {
 				extended = append(extended, policies.Levels(p.gateway, p.levelOf(l)))

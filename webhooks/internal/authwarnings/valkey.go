@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-var warnNoStore = validating.Rule{
+var warnNoValkey = validating.Rule{
 	ID: "budget-store", Effect: validating.Warns, Field: "spec.budget, spec.userBudget, spec.clients[].budget, spec.clients[].userBudget (TokenPolicy)",
 	Requirement: "without Valkey, each proxy Pod grants the full budget and resets it on restart",
 	Example:     "a budget when neither the Gateway nor its class has parameters",
@@ -19,12 +19,12 @@ var warnNoStore = validating.Rule{
 // valkeyWarnings warns if a policy sets a spending budget on a Gateway that does not use Valkey. It skips a Gateway
 // that has parameters, directly or through its class, because the manager may not read ConfigMaps. The policy's status
 // covers all cases.
-func (s State) storeWarnings(p *gangwayv1alpha1.TokenPolicy) []validating.Warning {
+func (s State) valkeyWarnings(p *gangwayv1alpha1.TokenPolicy) []validating.Warning {
 	if s.Class == nil || s.Class.Spec.ParametersRef != nil || hasParameters(s.Gateway) {
 		return nil
 	}
 	for path := range policies.Budgets(&p.Spec) {
-		return []validating.Warning{warn(warnNoStore, path.String(), "Gateway %q does not use Valkey: %s", s.Gateway.Name, warnNoStore.Fix)}
+		return []validating.Warning{warn(warnNoValkey, path.String(), "Gateway %q does not use Valkey: %s", s.Gateway.Name, warnNoValkey.Fix)}
 	}
 	return nil
 }

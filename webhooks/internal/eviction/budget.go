@@ -32,7 +32,7 @@ const (
 
 // spendBudget decides whether the Pod may be evicted, given its in-flight requests and the model's evictionStrategy. If
 // the eviction uses up part of the disruption budget, it records the eviction in ms.Status.
-func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (evictionResponse, error) {
+func (h *handler) spendBudget(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (evictionResponse, error) {
 	if why := awaitedRequests(ms, pod, now); why != "" {
 		return evictionResponse{result: resultRefused, message: why}, nil
 	}
@@ -69,7 +69,7 @@ func (h *handler) check(ctx context.Context, ms *v1alpha1.ModelServing, pod *cor
 		return replicaOf(e.Pod) == replicaOf(pod.Name)
 	})
 
-	route, err := h.routeOfHangs(ctx, ms)
+	route, err := h.hungEnginesRoute(ctx, ms)
 	if err != nil {
 		return plan.EvictionVerdict{}, err
 	}
@@ -90,7 +90,7 @@ func (h *handler) check(ctx context.Context, ms *v1alpha1.ModelServing, pod *cor
 
 // hungEnginesRoute returns the model's HTTPRoute, which lists the hung engines, if the EnginesHung condition is true.
 // Otherwise, it returns nil. The Pods of hung engines are Ready but do not serve.
-func (h *handler) routeOfHangs(ctx context.Context, ms *v1alpha1.ModelServing) (*gatewayv1.HTTPRoute, error) {
+func (h *handler) hungEnginesRoute(ctx context.Context, ms *v1alpha1.ModelServing) (*gatewayv1.HTTPRoute, error) {
 	if !meta.IsStatusConditionTrue(ms.Status.Conditions, v1alpha1.ConditionEnginesHung) {
 		return nil, nil
 	}

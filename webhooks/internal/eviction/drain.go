@@ -92,7 +92,7 @@ func recordAdmission(ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) 
 // respondWithoutPod handles the eviction of a Pod that does not exist. If the Pod has left a drained node, it responds
 // with NotFound. The API server would normally respond the same way, but would evict a replacement that is created just
 // before its own lookup.
-func (h *handler) answerWithoutPod(ctx context.Context, r request) (evictionResponse, error) {
+func (h *handler) respondWithoutPod(ctx context.Context, r request) (evictionResponse, error) {
 	if r.uid != "" {
 		return evictionResponse{result: resultIgnored}, nil
 	}

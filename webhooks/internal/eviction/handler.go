@@ -44,7 +44,7 @@ const decisionTimeout = 3 * time.Second
 type handler struct {
 	live   client.Client
 	cached client.Reader
-	turns  *modelLocks
+	locks  *modelLocks
 }
 
 // NewHandler returns the admission handler for Pod evictions.
@@ -57,7 +57,7 @@ func NewHandler(mgr ctrl.Manager) (admission.Handler, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create a client for evictions: %w", err)
 	}
-	return &handler{live: live, cached: mgr.GetCache(), turns: newModelLocks()}, nil
+	return &handler{live: live, cached: mgr.GetCache(), locks: newModelLocks()}, nil
 }
 
 // request holds the fields of an eviction request that the webhook uses.
@@ -91,7 +91,7 @@ func (h *handler) Handle(ctx context.Context, req admission.Request) admission.R
 	if err != nil {
 		return unchecked(ctx, err).response()
 	}
-	a, err := h.answer(ctx, r)
+	a, err := h.respond(ctx, r)
 	if err != nil {
 		a = unchecked(ctx, err)
 	}
@@ -101,11 +101,11 @@ func (h *handler) Handle(ctx context.Context, req admission.Request) admission.R
 	return a.response()
 }
 
-func (h *handler) answer(ctx context.Context, r request) (evictionResponse, error) {
+func (h *handler) respond(ctx context.Context, r request) (evictionResponse, error) {
 	pod := &corev1.Pod{}
 	err := h.live.Get(ctx, r.pod, pod)
 	if apierrors.IsNotFound(err) {
-		return h.answerWithoutPod(ctx, r)
+		return h.respondWithoutPod(ctx, r)
 	}
 	if err != nil {
 		return evictionResponse{}, fmt.Errorf("get the Pod: %w", err)
@@ -114,7 +114,7 @@ func (h *handler) answer(ctx context.Context, r request) (evictionResponse, erro
 	if owner == nil || owner.Kind != "ModelServing" {
 		return evictionResponse{result: resultIgnored}, nil
 	}
-	release, err := h.turns.take(ctx, owner.UID)
+	release, err := h.locks.acquire(ctx, owner.UID)
 	if err != nil {
 		return evictionResponse{}, err
 	}
@@ -137,7 +137,7 @@ func (h *handler) attempt(ctx context.Context, r request, model string) (evictio
 	pod := &corev1.Pod{}
 	err := h.live.Get(ctx, r.pod, pod)
 	if apierrors.IsNotFound(err) {
-		return h.answerWithoutPod(ctx, r)
+		return h.respondWithoutPod(ctx, r)
 	}
 	if err != nil {
 		return evictionResponse{}, fmt.Errorf("get the Pod: %w", err)
@@ -170,7 +170,7 @@ func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServi
 			return replaced(pod, node), err
 		}
 	}
-	a, err := h.spend(ctx, ms, pod, now)
+	a, err := h.spendBudget(ctx, ms, pod, now)
 	if draining && a.result == resultAllowed && r.uid == "" {
 		recordAdmission(ms, pod, now)
 	}

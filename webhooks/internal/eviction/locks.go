@@ -22,8 +22,8 @@ func newModelLocks() *modelLocks {
 
 // acquire locks the model and returns a function that unlocks it. Unlike a mutex, it gives up when ctx ends, because a
 // late response would let the eviction pass unchecked.
-func (t *modelLocks) take(ctx context.Context, model types.UID) (release func(), err error) {
-	lock := t[crc32.ChecksumIEEE([]byte(model))%uint32(len(t))]
+func (l *modelLocks) acquire(ctx context.Context, model types.UID) (release func(), err error) {
+	lock := l[crc32.ChecksumIEEE([]byte(model))%uint32(len(l))]
 	select {
 	case lock <- struct{}{}:
 		return func() { <-lock }, nil

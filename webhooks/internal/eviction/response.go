@@ -63,9 +63,9 @@ func isOverload(err error) bool {
 
 // response converts the decision to an admission response. It uses the two status codes that do not make kubectl drain
 // fail: the drain retries after 429, and considers the Pod gone after 404.
-func (a evictionResponse) response() admission.Response {
-	resp := admission.Denied(a.message)
-	switch a.result {
+func (r evictionResponse) response() admission.Response {
+	resp := admission.Denied(r.message)
+	switch r.result {
 	case resultRefused:
 		resp.Result.Code, resp.Result.Reason = http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests
 	case resultReplaced:
@@ -73,5 +73,5 @@ func (a evictionResponse) response() admission.Response {
 	default:
 		resp = admission.Allowed("")
 	}
-	return resp.WithWarnings(a.warnings...)
+	return resp.WithWarnings(r.warnings...)
 }

@@ -145,12 +145,12 @@ func (c *Client) get(ctx context.Context, token, path string, values url.Values,
 	if status == http.StatusUnauthorized {
 		c.forget(token)
 	}
-	var refusal adminapi.Error
+	var failure adminapi.Error
 	switch {
 	case err == nil:
 		return json.Unmarshal(body, into)
-	case json.Unmarshal(body, &refusal) == nil && refusal.Error != "":
-		return &refusalError{status, refusal.Error}
+	case json.Unmarshal(body, &failure) == nil && failure.Error != "":
+		return &apiError{status, failure.Error}
 	case c.connection.url != "":
 		// The error is not wrapped, because it would then be reported as a failure to reach the API server.
 		return fmt.Errorf("the admin API is not responding: %s; check --admin-url and --admin-ca-file", err.Error())
@@ -170,12 +170,12 @@ func (c *Client) get(ctx context.Context, token, path string, values url.Values,
 }
 
 // apiError is an error response from the admin API itself, as opposed to an error from the API server that proxies it.
-type refusalError struct {
+type apiError struct {
 	status  int
 	message string
 }
 
-func (e *refusalError) Error() string { return e.message }
+func (e *apiError) Error() string { return e.message }
 
 // List reads all pages of an admin API collection and returns their items. explained contains the headers of a request
 // that the admin API is asked to explain, if any.

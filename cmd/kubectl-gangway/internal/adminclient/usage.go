@@ -129,17 +129,17 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 	}
 	usage.Rows = []spending.Row{}
 	for _, part := range partsOf(q) {
-		var answer adminapi.Usage
-		err := c.get(ctx, token, adminapi.UsagePath, adminapi.UsageValues(part), nil, &answer)
-		if refused, isRefusal := errors.AsType[*refusalError](err); isRefusal && refused.status == http.StatusBadRequest && q.ByUser {
+		var response adminapi.Usage
+		err := c.get(ctx, token, adminapi.UsagePath, adminapi.UsageValues(part), nil, &response)
+		if apiErr, isAPIError := errors.AsType[*apiError](err); isAPIError && apiErr.status == http.StatusBadRequest && q.ByUser {
 			return usage, fmt.Errorf("per-user usage requires control plane version 0.7.0 or later, so upgrade Gangway; the control plane returned: %w", err)
 		}
 		if err != nil {
 			return usage, err
 		}
-		answer.JoinSpellings()
-		answer.Rows, answer.Problems = append(usage.Rows, answer.Rows...), append(usage.Problems, answer.Problems...)
-		usage = answer
+		response.JoinSpellings()
+		response.Rows, response.Problems = append(usage.Rows, response.Rows...), append(usage.Problems, response.Problems...)
+		usage = response
 	}
 	slices.Sort(usage.Problems)
 	usage.Problems = slices.Compact(usage.Problems)

@@ -45,21 +45,21 @@ func start(ctx context.Context, o *cli.Options, connection adminclient.Connectio
 	if err != nil {
 		return nil, err
 	}
-	objects, pulse, traffic := watchcache.New(ctx, c.client), &watchcache.Heartbeat{}, &traffichistory.Meter{}
+	objects, heartbeat, traffic := watchcache.New(ctx, c.client), &watchcache.Heartbeat{}, &traffichistory.Meter{}
 	lister := modellist.Lister{Reader: objects, Namespace: *o.Config.Namespace, Fallback: c.namespace}
 	if _, err := lister.List(ctx); err != nil {
 		return nil, err
 	}
 	api := newAdminAPI(ctx, o, connection)
-	go pulse.Run(ctx, c.ping, objects.Interruption)
+	go heartbeat.Run(ctx, c.ping, objects.Interruption)
 	go traffic.Run(ctx, api.measure)
 
-	inspections := modellist.NewInspector(ctx, objects.Source(observe.Cluster(c.client, c.discovery)), c.logs, pulse.Now)
+	inspections := modellist.NewInspector(ctx, objects.Source(observe.Cluster(c.client, c.discovery)), c.logs, heartbeat.Now)
 	relay := chat.Relay{Cluster: c.config.Host, Reader: objects, Dial: c.dial}
 	// The commands that the page suggests name the kubeconfig context explicitly, because the user may have switched
 	// contexts since the console started.
 	commands := shell.Cluster{Kubeconfig: *o.Config.KubeConfig, Context: c.context}
-	frame := framer{lister: lister, pulse: pulse, context: cmp.Or(c.context, c.config.Host), commands: commands}
+	frame := framer{lister: lister, heartbeat: heartbeat, context: cmp.Or(c.context, c.config.Host), commands: commands}
 
 	mux := http.NewServeMux()
 	mux.Handle("GET /{$}", frame.serve(modelsView(inspections, traffic)))
@@ -69,7 +69,7 @@ func start(ctx context.Context, o *cli.Options, connection adminclient.Connectio
 	mux.Handle("GET "+page.UsersPath, frame.serve(usersView(ttlcache.New(ctx, api.users))))
 	mux.Handle("GET /chat", frame.serve(chatView(relay)))
 	mux.Handle("GET /chat/{namespace}/{kind}/{name}", frame.serve(chatView(relay)))
-	mux.Handle("POST /chat/{namespace}/{kind}/{name}", ask(lister, relay))
+	mux.Handle("POST /chat/{namespace}/{kind}/{name}", chatHandler(lister, relay))
 	mux.HandleFunc("POST /markdown", markdown.Serve)
 	mux.Handle("GET /", frame.serve(func(*http.Request, page.Frame) page.View { return page.NoSuchPage() }))
 	return mux, nil

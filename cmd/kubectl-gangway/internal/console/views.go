@@ -26,7 +26,7 @@ import (
 const (
 	// viewTimeout is how long a view waits for data that is not in memory yet. Data that arrives later appears in the
 	// next refresh, a second later.
-	patience = 600 * time.Millisecond
+	viewTimeout = 600 * time.Millisecond
 
 	// These are the maximum ages of cached data: the inspection of the model that is open, the inspections of listed
 	// models, server load, monthly usage, and per-user usage.
@@ -41,7 +41,7 @@ const (
 	maxInspected = 10
 	// maxChatRequests limits concurrent chat requests. A browser opens at most six connections to the console across
 	// all tabs, and this limit leaves two of them for page updates.
-	maxQuestions = 4
+	maxChatRequests = 4
 )
 
 // view gathers the data that one page of the console shows for a request.
@@ -50,10 +50,10 @@ type view func(*http.Request, page.Frame) page.View
 // framer wraps each view in the page frame, which holds the data that all pages share, such as the model list and the
 // state of the cluster connection.
 type framer struct {
-	lister   modellist.Lister
-	pulse    *watchcache.Heartbeat
-	context  string
-	commands shell.Cluster
+	lister    modellist.Lister
+	heartbeat *watchcache.Heartbeat
+	context   string
+	commands  shell.Cluster
 }
 
 func (f framer) serve(v view) http.Handler {
@@ -61,13 +61,13 @@ func (f framer) serve(v view) http.Handler {
 		listing, err := f.lister.List(r.Context()) // viewTimeout does not apply, because there is nothing to show without the models.
 		frame := page.Frame{
 			Listing: listing, Context: f.context, Kubectl: f.commands.Kubectl,
-			Now: f.pulse.Now(), Outage: f.pulse.Outage(), Token: localauth.TokenForPage(r),
+			Now: f.heartbeat.Now(), Outage: f.heartbeat.Outage(), Token: localauth.TokenForPage(r),
 		}
 		if err != nil {
 			page.Write(w, frame, page.Unreadable(err))
 			return
 		}
-		ctx, cancel := context.WithTimeout(r.Context(), patience)
+		ctx, cancel := context.WithTimeout(r.Context(), viewTimeout)
 		defer cancel()
 		page.Write(w, frame, v(r.WithContext(ctx), frame))
 	})
@@ -185,14 +185,14 @@ func chatView(relay chat.Relay) view {
 }
 
 // chatHandler returns the handler that relays a chat request from the browser to the model in the URL path.
-func ask(lister modellist.Lister, relay chat.Relay) http.Handler {
-	running := make(chan struct{}, maxQuestions)
+func chatHandler(lister modellist.Lister, relay chat.Relay) http.Handler {
+	running := make(chan struct{}, maxChatRequests)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		select {
 		case running <- struct{}{}:
 			defer func() { <-running }()
 		default:
-			http.Error(w, fmt.Sprintf("%d responses are already in progress. Wait for one to finish, or stop it.", maxQuestions), http.StatusTooManyRequests)
+			http.Error(w, fmt.Sprintf("%d responses are already in progress. Wait for one to finish, or stop it.", maxChatRequests), http.StatusTooManyRequests)
 			return
 		}
 		listing, err := lister.List(r.Context())

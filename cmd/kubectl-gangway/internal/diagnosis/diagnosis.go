@@ -30,7 +30,7 @@ type Result struct {
 // Of returns the diagnosis of a model. Call CompleteExits on m first, so that the diagnosis can use the logs of exited
 // containers.
 func Of(ctx context.Context, c client.Reader, m evidence.Model) (Result, error) {
-	if err := readRoom(ctx, c, &m); err != nil {
+	if err := readCapacity(ctx, c, &m); err != nil {
 		return Result{}, err
 	}
 	a := Result{Missing: slices.Clip(m.Missing)}
@@ -41,7 +41,7 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Result, error) 
 	}
 	a.addGatewayProblems(m)
 	for _, add := range []func(context.Context, client.Reader, evidence.Model) error{
-		a.addDeletedTemplates, a.addStandIns, a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers,
+		a.addDeletedTemplates, a.addAlternateModels, a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers,
 	} {
 		if err := add(ctx, c, m); err != nil {
 			return a, err
@@ -53,7 +53,7 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Result, error) 
 // OfPod returns the diagnosis of one of the model's Pods. known is false if there is no information about a Pod with
 // that name.
 func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (a Result, known bool, err error) {
-	if err := readRoom(ctx, c, &m); err != nil {
+	if err := readCapacity(ctx, c, &m); err != nil {
 		return a, false, err
 	}
 	a.Missing = m.Missing
@@ -67,7 +67,7 @@ func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (
 
 // readCapacity adds the cluster's capacity to m. It reads the nodes and their Pods only if the model is waiting for
 // nodes or for quota, because a large cluster has many of them.
-func readRoom(ctx context.Context, c client.Reader, m *evidence.Model) error {
+func readCapacity(ctx context.Context, c client.Reader, m *evidence.Model) error {
 	model := m.View()
 	lacksNodes := slices.ContainsFunc(evidence.Pods(m), func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" })
 	lacksQuota := slices.ContainsFunc(model.Conditions, func(c metav1.Condition) bool { return capacity.IsQuotaRefusal(c.Message) })

@@ -24,7 +24,7 @@ func isOnHost(m modelinfo.View) bool {
 
 // addAlternateModels adds a finding for a model without available replicas that names the models that can receive its
 // requests instead: the models that share an alias with it, and its fallback model.
-func (a *Result) addStandIns(ctx context.Context, c client.Reader, m evidence.Model) error {
+func (a *Result) addAlternateModels(ctx context.Context, c client.Reader, m evidence.Model) error {
 	own := m.View()
 	if own.Available > 0 || !isOnHost(own) {
 		return nil

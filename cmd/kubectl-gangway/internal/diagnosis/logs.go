@@ -20,7 +20,7 @@ const (
 	// worker error that caused it.
 	logLines = 500
 	// logTimeout limits the total time spent reading logs, because they come from nodes that may be unreachable.
-	logTime = 3 * time.Second
+	logTimeout = 3 * time.Second
 )
 
 // Exit identifies one termination of a container.
@@ -61,7 +61,7 @@ func NewLogs(o *cli.Options) (Logs, error) {
 // m as the termination message. The status is often insufficient because the kubelet copies only the last 2 KiB of a
 // log, and copies nothing for exit code 0 or for a Pod created before Gangway 0.3.0.
 func CompleteExits(ctx context.Context, logs Logs, m *evidence.Model) {
-	ctx, cancel := context.WithTimeout(ctx, logTime)
+	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	pods := evidence.Pods(m)
 	for i, pod := range pods {

@@ -35,11 +35,11 @@ func (a *Result) addUncoveredRoutes(ctx context.Context, c client.Reader, m evid
 		return nil
 	}
 	own := route.HTTPRoute(model)
-	ownWays, err := waysTo(ctx, c, own, "")
+	ownPaths, err := pathsTo(ctx, c, own, "")
 	if err != nil {
 		return err
 	}
-	private, err := privatePoliciesOn(ctx, c, ownWays)
+	private, err := privatePoliciesOn(ctx, c, ownPaths)
 	if err != nil || len(private) == 0 {
 		return err
 	}
@@ -57,15 +57,17 @@ func (a *Result) addUncoveredRoutes(ctx context.Context, c client.Reader, m evid
 		if len(rules) == 0 || client.ObjectKeyFromObject(r) == client.ObjectKeyFromObject(own) {
 			continue
 		}
-		ways, err := waysTo(ctx, c, r, rules...)
+		paths, err := pathsTo(ctx, c, r, rules...)
 		if err != nil {
 			return err
 		}
-		guards, err := privatePoliciesOn(ctx, c, ways)
+		accessPolicies, err := privatePoliciesOn(ctx, c, paths)
 		if err != nil {
 			return err
 		}
-		isBypassed := func(p gangwayv1alpha1.TokenPolicy) bool { return !keepTo(p.Spec.AllowedClients, guards, ways) }
+		isBypassed := func(p gangwayv1alpha1.TokenPolicy) bool {
+			return !admitOnly(p.Spec.AllowedClients, accessPolicies, paths)
+		}
 		if at := slices.IndexFunc(private, isBypassed); at >= 0 {
 			a.Findings = append(a.Findings, describeUncovered(r, &private[at], own.Namespace))
 		}
@@ -107,7 +109,7 @@ func unlessUnreadable(what string, err error) error {
 
 // pathsTo returns one path for each combination of a parent of the route and one of the named rules. A path lists the
 // levels at which policies can attach, from the Gateway to the rule, that a request passes through.
-func waysTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules ...string) (ways [][]policies.Level, _ error) {
+func pathsTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules ...string) (paths [][]policies.Level, _ error) {
 	for _, ref := range r.Spec.ParentRefs {
 		parent := policies.LevelOfParent(ref, r.Namespace)
 		gateway, err := gatewayOf(ctx, c, parent)
@@ -115,10 +117,10 @@ func waysTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules 
 			return nil, err
 		}
 		for _, rule := range rules {
-			ways = append(ways, policies.Levels(gateway, parent, policies.NewLevel("HTTPRoute", r.Namespace, r.Name, rule)))
+			paths = append(paths, policies.Levels(gateway, parent, policies.NewLevel("HTTPRoute", r.Namespace, r.Name, rule)))
 		}
 	}
-	return ways, nil
+	return paths, nil
 }
 
 // gatewayOf returns the Gateway behind a route's parent, which is either the Gateway itself or a ListenerSet. It
@@ -139,8 +141,8 @@ func gatewayOf(ctx context.Context, c client.Reader, parent policies.Level) (cli
 
 // privatePoliciesOn returns the TokenPolicies with allowedClients that target a level on any of the request paths. A
 // policy that loses a conflict is included, because it then blocks access to its target.
-func privatePoliciesOn(ctx context.Context, c client.Reader, ways [][]policies.Level) (private []gangwayv1alpha1.TokenPolicy, _ error) {
-	levels, namespaces := slices.Concat(ways...), sets.New[string]()
+func privatePoliciesOn(ctx context.Context, c client.Reader, paths [][]policies.Level) (private []gangwayv1alpha1.TokenPolicy, _ error) {
+	levels, namespaces := slices.Concat(paths...), sets.New[string]()
 	for _, level := range levels {
 		if level.Namespace != "" {
 			namespaces.Insert(level.Namespace)
@@ -196,12 +198,12 @@ func rulesTo(r *gatewayv1.HTTPRoute, backends sets.Set[reference]) (rules []stri
 
 // admitOnly reports whether every request path is covered by an access policy that admits only clients from the allowed
 // list.
-func keepTo(allowed []string, guards []gangwayv1alpha1.TokenPolicy, ways [][]policies.Level) bool {
-	for _, levels := range ways {
+func admitOnly(allowed []string, accessPolicies []gangwayv1alpha1.TokenPolicy, paths [][]policies.Level) bool {
+	for _, levels := range paths {
 		covers := func(p gangwayv1alpha1.TokenPolicy) bool {
 			return policies.Names(&p, levels...) && sets.New(allowed...).HasAll(p.Spec.AllowedClients...)
 		}
-		if !slices.ContainsFunc(guards, covers) {
+		if !slices.ContainsFunc(accessPolicies, covers) {
 			return false
 		}
 	}

@@ -13,8 +13,8 @@ var forbiddenRead = regexp.MustCompile(`resource "([^"]+)" in API group "[^"]*"(
 
 // Kinds returns the resource named in each of the API server's authorization error messages. A message in any other
 // format is returned unchanged.
-func Kinds(refusals []string) (kinds []string) {
-	for _, message := range refusals {
+func Kinds(messages []string) (kinds []string) {
+	for _, message := range messages {
 		if match := forbiddenRead.FindStringSubmatch(message); match != nil {
 			message = match[1]
 			if match[2] != "" {
@@ -48,4 +48,4 @@ func ParseDenial(message string) (Denial, bool) {
 
 // IsAboutGateway reports whether an authorization error message from the API server is about a Gateway or a
 // GatewayClass. The message must begin with the resource name.
-func IsAboutGateway(refusal string) bool { return strings.HasPrefix(refusal, "gateway") }
+func IsAboutGateway(message string) bool { return strings.HasPrefix(message, "gateway") }

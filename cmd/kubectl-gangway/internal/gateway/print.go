@@ -75,7 +75,7 @@ func printExplanations(o *cli.Options, list []adminapi.Explanation) {
 		if i > 0 {
 			fmt.Fprintln(o.Out)
 		}
-		printWay(o, &list[i])
+		printRouting(o, &list[i])
 		for _, backend := range list[i].Backends {
 			printBacklogs(o, &backend)
 		}
@@ -83,7 +83,7 @@ func printExplanations(o *cli.Options, list []adminapi.Explanation) {
 	}
 }
 
-func printWay(o *cli.Options, e *adminapi.Explanation) {
+func printRouting(o *cli.Options, e *adminapi.Explanation) {
 	line := func(label, text string, problems ...string) {
 		fmt.Fprintln(o.Out, o.Style().Bold(fmt.Sprintf("%-9s", label)), words.Printable(text))
 		for _, p := range problems {

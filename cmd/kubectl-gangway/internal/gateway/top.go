@@ -37,7 +37,7 @@ name or the model name that clients use. The output then also includes the model
 				// Without proxy Pods, the admin API responds immediately, so this timer keeps --watch from looping too
 				// fast.
 				next := time.After(window)
-				switch err := v.show(ctx, o, url.Values{"window": {window.String()}, "model": meanings(args)}); {
+				switch err := v.show(ctx, o, url.Values{"window": {window.String()}, "model": candidateNames(args)}); {
 				case watch && ctx.Err() != nil:
 					return nil
 				case !watch || first && err != nil:
@@ -65,7 +65,7 @@ name or the model name that clients use. The output then also includes the model
 
 // candidateNames returns the model names that the command's argument could mean. For example, vllm/qwen can be a
 // VLLMService, a model in the namespace vllm, or a model name that clients use in requests.
-func meanings(args []string) []string {
+func candidateNames(args []string) []string {
 	if len(args) == 0 {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // memorySource is a node label from which the memory of a GPU can be derived.
-type source struct {
+type memorySource struct {
 	key string
 	// values maps each known label value to the memory in MiB. It is nil if the label's value is itself a number of
 	// MiB.
@@ -19,7 +19,7 @@ type source struct {
 	// isInGiB is true if the label's value is a number of GiB, such as 192G.
 	isInGiB bool
 	// isUpperBound is true if the label gives only an upper bound, so the GPU may have less memory.
-	isLimit bool
+	isUpperBound bool
 	// cloud is a label prefix that shows that a cluster uses this source. Every node of such a cluster has a label with
 	// the prefix, including nodes without GPUs.
 	cloud string
@@ -35,9 +35,9 @@ func IsSimilar(mib, other int) bool {
 }
 
 // isAmount reports whether the label's value is an amount of memory, and not the name of a product.
-func (s source) isAmount() bool { return s.values == nil || s.isInGiB }
+func (s memorySource) isAmount() bool { return s.values == nil || s.isInGiB }
 
-func (s source) mib(value string) int {
+func (s memorySource) mib(value string) int {
 	if s.values == nil {
 		return number(value)
 	}
@@ -49,12 +49,12 @@ func (s source) mib(value string) int {
 
 // cloudSources are the memory labels that a cloud's autoscaler knows before a node exists. They describe the whole GPU,
 // even if it is partitioned.
-var cloudSources = []source{
+var cloudSources = []memorySource{
 	{key: gkeProduct, values: gkeProducts, cloud: "cloud.google.com/gke-"},
 	{key: karpenterPrefix + "memory", cloud: "karpenter.k8s.aws/"},
-	{key: karpenterPrefix + "name", values: awsProducts, isLimit: true, cloud: "karpenter.k8s.aws/"},
+	{key: karpenterPrefix + "name", values: awsProducts, isUpperBound: true, cloud: "karpenter.k8s.aws/"},
 	{key: autoModePrefix + "memory", cloud: "eks.amazonaws.com/instance-"},
-	{key: autoModePrefix + "name", values: awsProducts, isLimit: true, cloud: "eks.amazonaws.com/instance-"},
+	{key: autoModePrefix + "name", values: awsProducts, isUpperBound: true, cloud: "eks.amazonaws.com/instance-"},
 	{key: corev1.LabelInstanceTypeStable, values: azureMemory(), cloud: "kubernetes.azure.com/"},
 }
 
@@ -76,17 +76,17 @@ func amdMemory() map[string]int {
 	return values
 }
 
-var amdSources = []source{
+var amdSources = []memorySource{
 	{key: "amd.com/gpu.vram", values: amdMemory(), isInGiB: true}, {key: "beta.amd.com/gpu.vram", values: amdMemory(), isInGiB: true},
 }
 
 // vendorSources returns the memory labels that the GPU vendor's software sets once a node is running. If the GPU is
 // partitioned, they describe one slice.
-func vendorSources(resource corev1.ResourceName) []source {
+func vendorSources(resource corev1.ResourceName) []memorySource {
 	if domainOf(resource) == amd {
 		return amdSources
 	}
-	return []source{{key: nameInLabels(resource) + ".memory"}}
+	return []memorySource{{key: nameInLabels(resource) + ".memory"}}
 }
 
 // MemoryLabels returns the labels whose values are amounts of GPU memory.
@@ -101,11 +101,11 @@ func MemoryLabels(resource corev1.ResourceName) (keys []string) {
 
 // leastOf returns the smallest amount of memory, in MiB, that the sources find in labels. It returns 0 if they find no
 // amount, or only upper bounds.
-func leastOf(sources []source, labels map[string]string) (least int) {
+func leastOf(sources []memorySource, labels map[string]string) (least int) {
 	isStated := false
 	for _, s := range sources {
 		if mib := s.mib(labels[s.key]); mib > 0 {
-			least, isStated = min(cmp.Or(least, mib), mib), isStated || !s.isLimit
+			least, isStated = min(cmp.Or(least, mib), mib), isStated || !s.isUpperBound
 		}
 	}
 	if !isStated {

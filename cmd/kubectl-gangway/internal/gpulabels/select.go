@@ -81,7 +81,7 @@ func LikeLabels(resource corev1.ResourceName) []string {
 
 // withSimilar extends the term for each source that is present in labels. A product name must match exactly, and an amount of memory
 // must be similar.
-func (t Term) withSimilar(sources []source, labels map[string]string, leastMiB int) Term {
+func (t Term) withSimilar(sources []memorySource, labels map[string]string, leastMiB int) Term {
 	for _, s := range sources {
 		stated := float64(s.mib(labels[s.key]))
 		least, most := max(leastMiB, int(math.Ceil(stated*MinReportedMemoryFraction))), int(stated/MinReportedMemoryFraction)
@@ -106,7 +106,7 @@ func (t Term) withSimilar(sources []source, labels map[string]string, leastMiB i
 // state the memory at all. It uses a cloud provider's labels only if the given nodes show that the cluster uses them.
 func NoLessThan(mib int, resource corev1.ResourceName, nodes []corev1.Node) []Term {
 	terms := []Term{nil}
-	ofClouds := slices.DeleteFunc(slices.Clone(cloudSources), func(s source) bool { return !s.isUsedBy(nodes) })
+	ofClouds := slices.DeleteFunc(slices.Clone(cloudSources), func(s memorySource) bool { return !s.isUsedBy(nodes) })
 	for _, s := range append(ofClouds, vendorSources(resource)...) {
 		smaller := slices.DeleteFunc(slices.Sorted(maps.Keys(s.values)), func(value string) bool { return s.values[value] >= mib })
 		var narrower []Term
@@ -125,7 +125,7 @@ func NoLessThan(mib int, resource corev1.ResourceName, nodes []corev1.Node) []Te
 	return terms
 }
 
-func (s source) isUsedBy(nodes []corev1.Node) bool {
+func (s memorySource) isUsedBy(nodes []corev1.Node) bool {
 	for i := range nodes {
 		for key := range nodes[i].Labels {
 			if strings.HasPrefix(key, s.cloud) {

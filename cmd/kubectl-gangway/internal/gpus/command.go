@@ -60,7 +60,7 @@ func write(o *cli.Options, output string, c allocation.Report) error {
 		return cli.Encode(o.Out, output, c)
 	}
 	p := printer{style: o.Style(), now: o.Clock.Now(), isWide: output == "wide"}
-	p.census(c)
+	p.report(c)
 	_, err := p.WriteTo(o.Out)
 	return err
 }

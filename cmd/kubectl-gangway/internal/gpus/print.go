@@ -24,7 +24,7 @@ type printer struct {
 	isWide bool
 }
 
-func (p *printer) census(c allocation.Report) {
+func (p *printer) report(c allocation.Report) {
 	if c.WithoutGPUs != "" {
 		fmt.Fprintln(p, c.WithoutGPUs)
 	}

@@ -35,11 +35,11 @@ func Read(ctx context.Context, from client.Reader, namespace string) (allocation
 		list   client.ObjectList
 		labels client.MatchingLabels
 	}{{&modelServings, nil}, {&vllmServices, nil}, {&routes, client.MatchingLabels{names.LabelManagedBy: names.ManagedByGangway}}} {
-		refusals, err := listWidest(ctx, from, kind.list, kind.labels, scopes)
+		denials, err := listWidest(ctx, from, kind.list, kind.labels, scopes)
 		if err != nil {
 			return allocation.Report{}, fmt.Errorf("list the models and their routes: %w", err)
 		}
-		in.MissingOfModels = append(in.MissingOfModels, refusals...)
+		in.MissingOfModels = append(in.MissingOfModels, denials...)
 	}
 	in.ModelServings, in.VLLMServices, in.Routes = modelServings.Items, vllmServices.Items, routes.Items
 	return allocation.Of(in), nil
@@ -47,16 +47,16 @@ func Read(ctx context.Context, from client.Reader, namespace string) (allocation
 
 // listWidest fills list from the first of namespaces that the user may read. It returns the message of the last
 // Forbidden error, if there was one. If the kind is not installed, the list stays empty without an error.
-func listWidest(ctx context.Context, from client.Reader, list client.ObjectList, labels client.MatchingLabels, namespaces []string) (refusal []string, _ error) {
+func listWidest(ctx context.Context, from client.Reader, list client.ObjectList, labels client.MatchingLabels, namespaces []string) (denial []string, _ error) {
 	for _, namespace := range namespaces {
 		switch err := from.List(ctx, list, client.InNamespace(namespace), labels); {
 		case apierrors.IsForbidden(err):
-			refusal = []string{err.Error()}
+			denial = []string{err.Error()}
 		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
 			return nil, nil
 		default:
-			return refusal, err
+			return denial, err
 		}
 	}
-	return refusal, nil
+	return denial, nil
 }

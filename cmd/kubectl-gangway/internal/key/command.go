@@ -81,7 +81,7 @@ func newCreate(o *cli.Options) *cobra.Command {
 }
 
 func newRotate(o *cli.Options) *cobra.Command {
-	s, expires, overlap, which := &secrets{Options: o}, expiry{}, span(day), choice{}
+	s, expires, overlap, which := &secrets{Options: o}, expiry{}, span(day), keyFilter{}
 	cmd := &cobra.Command{
 		Use:   "rotate CLIENT",
 		Short: "Create a new API key for a client and expire its old keys",
@@ -118,7 +118,7 @@ func newRotate(o *cli.Options) *cobra.Command {
 }
 
 func newRevoke(o *cli.Options) *cobra.Command {
-	s, which := &secrets{Options: o}, choice{}
+	s, which := &secrets{Options: o}, keyFilter{}
 	cmd := &cobra.Command{
 		Use:   "revoke CLIENT",
 		Short: "Revoke the API keys of a client",

@@ -132,7 +132,7 @@ func (s *secrets) rows(ctx context.Context) (rows []row, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if secret.ResourceVersion == "" && s.chosen != "" && !s.ofPolicies.Has(name) {
+		if secret.ResourceVersion == "" && s.chosen != "" && !s.referenced.Has(name) {
 			return nil, fmt.Errorf("the Secret %s/%s does not exist: correct --secret or --namespace", s.namespace, name)
 		}
 		rows = append(rows, rowsOf(name, secret.Data, s.Clock.Now())...)

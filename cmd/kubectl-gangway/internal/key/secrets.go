@@ -36,7 +36,7 @@ type secrets struct {
 	policies []gangwayv1alpha1.TokenPolicy
 	// referenced holds the names of the Secrets that the policies reference. It is nil if the policies could not be
 	// read.
-	ofPolicies sets.Set[string]
+	referenced sets.Set[string]
 }
 
 func (s *secrets) addFlag(cmd *cobra.Command) {
@@ -56,22 +56,22 @@ func (s *secrets) find(ctx context.Context) (_ []string, err error) {
 	}
 	s.policies, err = s.listPolicies(ctx, s.namespace)
 	if err == nil {
-		s.ofPolicies = sets.New(secretsByNamespace(s.policies)[s.namespace]...)
+		s.referenced = sets.New(secretsByNamespace(s.policies)[s.namespace]...)
 	}
 	switch {
 	case s.chosen != "":
 		return []string{s.chosen}, nil // With --secret, the user does not need permission to read policies.
 	case err != nil:
 		return nil, err
-	case len(s.ofPolicies) > 0:
-		return sets.List(s.ofPolicies), nil
+	case len(s.referenced) > 0:
+		return sets.List(s.referenced), nil
 	}
-	wayOut := "specify the Secret, as in --secret=api-keys"
+	remedy := "specify the Secret, as in --secret=api-keys"
 	all, _ := s.listPolicies(ctx, metav1.NamespaceAll) // The result is used only for a hint, so an error does not matter.
 	if elsewhere := secretsByNamespace(all); len(elsewhere) > 0 {
-		wayOut = fmt.Sprintf("add --namespace=%s, or %s", slices.Min(slices.Collect(maps.Keys(elsewhere))), wayOut)
+		remedy = fmt.Sprintf("add --namespace=%s, or %s", slices.Min(slices.Collect(maps.Keys(elsewhere))), remedy)
 	}
-	return nil, fmt.Errorf("no TokenPolicy in the namespace %q has apiKeys: %s", s.namespace, wayOut)
+	return nil, fmt.Errorf("no TokenPolicy in the namespace %q has apiKeys: %s", s.namespace, remedy)
 }
 
 func (s *secrets) listPolicies(ctx context.Context, namespace string) ([]gangwayv1alpha1.TokenPolicy, error) {
@@ -98,7 +98,7 @@ func (s *secrets) read(ctx context.Context, name string) (*corev1.Secret, error)
 	if err := s.client.Get(ctx, client.ObjectKeyFromObject(secret), secret); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read the Secret %q: %w", name, err)
 	}
-	if secret.Type != "" && secret.Type != corev1.SecretTypeOpaque && !s.ofPolicies.Has(name) {
+	if secret.Type != "" && secret.Type != corev1.SecretTypeOpaque && !s.referenced.Has(name) {
 		return nil, fmt.Errorf("the Secret %q has the type %s, so it cannot hold API keys: specify another with --secret", name, secret.Type)
 	}
 	return secret, nil
@@ -169,7 +169,7 @@ func (s *secrets) write(ctx context.Context, secret *corev1.Secret, e *entry) (e
 // printNotes warns if a change may not have the expected effect, because no policy uses the Secret or because another
 // tool can revert the change.
 func (s *secrets) printNotes(secret *corev1.Secret) {
-	if s.ofPolicies != nil && !s.ofPolicies.Has(secret.Name) {
+	if s.referenced != nil && !s.referenced.Has(secret.Name) {
 		fmt.Fprintf(s.ErrOut, "note: no TokenPolicy uses this Secret yet; add apiKeys: {secret: %s} to a policy\n", secret.Name)
 	}
 	if source := sourceOf(secret); source != "" {

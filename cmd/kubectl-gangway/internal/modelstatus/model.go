@@ -136,10 +136,10 @@ func newModel(view modelinfo.View, a explain.Answer) Model {
 // noteCause updates Summary when the replica count alone would be misleading: when the model is scaled to zero, or when
 // it is not Ready although all of its replicas are available.
 func (m *Model) noteCause(conditions []metav1.Condition) {
-	asleep, ready := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep), meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionReady)
+	scaledToZero, ready := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep), meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionReady)
 	switch {
-	case asleep != nil && asleep.Status == metav1.ConditionTrue:
-		m.Summary = asleep.Message
+	case scaledToZero != nil && scaledToZero.Status == metav1.ConditionTrue:
+		m.Summary = scaledToZero.Message
 	case ready != nil && ready.Status == metav1.ConditionFalse && m.Replicas > 0 && m.Available >= m.Replicas:
 		m.Summary = ready.Reason + ", although " + m.Summary
 	}

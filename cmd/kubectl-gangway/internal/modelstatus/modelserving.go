@@ -29,7 +29,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	m.Available, m.Replicas = x.Status.AvailableReplicas, ptr.Deref(ms.Spec.Replicas, 1)
 	if m.State == Deleting {
 		m.Summary = fmt.Sprintf("%d of its Pods still exist", len(s.Pods))
-		m.Parts = leftObjects(s)
+		m.Parts = existingObjects(s)
 		return m
 	}
 	m.Address = x.Status.Address
@@ -53,7 +53,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	}
 	m.sortFindings()
 	if len(x.Groups) == 0 {
-		m.Parts = leftObjects(s) // The spec is invalid, or replicas is 0.
+		m.Parts = existingObjects(s) // The spec is invalid, or replicas is 0.
 	}
 	if c := meta.FindStatusCondition(x.Status.Conditions, workloadv1alpha1.ConditionRouteReady); c != nil {
 		m.Parts = append(m.Parts, routeParts(&s.Route, c)...)
@@ -63,7 +63,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 
 // existingObjects returns a flat list of a ModelServing's Pods, PodGroups and Services. It is used when there are no
 // planned ServingGroups to show them under.
-func leftObjects(s state.Snapshot) []Part {
+func existingObjects(s state.Snapshot) []Part {
 	var parts []Part
 	for _, p := range s.Pods {
 		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision])))

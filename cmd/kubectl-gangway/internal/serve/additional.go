@@ -14,12 +14,12 @@ import (
 // readAdditional reads the Hugging Face Hub repositories that the engine's flags name, such as a draft model, adapters
 // and a tokenizer, and adds them to m. It returns notes about those that it cannot account for.
 func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []string, err error) {
-	flags := r.wish.EngineFlags(m)
+	flags := r.desired.EngineFlags(m)
 	draft, err := flags.Draft()
 	if err != nil {
 		return nil, err
 	}
-	if draft.Model != "" && !engine.IsRepository(draft.Model) && !r.wish.IsModelItself(draft.Model, m) {
+	if draft.Model != "" && !engine.IsRepository(draft.Model) && !r.desired.IsModelItself(draft.Model, m) {
 		notes = append(notes, "the draft model is not specified as a Hugging Face repository, so the estimate excludes it; "+
 			"if the engine runs out of memory, raise --gpus")
 	}
@@ -27,7 +27,7 @@ func (r *runner) readAdditional(ctx context.Context, m *model.Model) (notes []st
 		err := r.readUse(ctx, m, u)
 		switch {
 		case err == nil:
-		case r.wish.Source.IsOwn(): // The engine downloads the repository itself, and may use a different Hub endpoint than this machine does.
+		case r.desired.Source.IsOwn(): // The engine downloads the repository itself, and may use a different Hub endpoint than this machine does.
 			notes = append(notes, fmt.Sprintf("the estimate excludes %s in the engine's flags: %v", u.role, err))
 		case errors.Is(err, hub.ErrNoModel): // A relative directory in the image, such as adapters/sql, looks like a repository name.
 			m.NotOnHub = append(m.NotOnHub, u.Model)
@@ -99,7 +99,7 @@ func addAdapter(m *model.Model, r *hub.Repository, e *engine.Engine) error {
 }
 
 func (r *runner) readUse(ctx context.Context, m *model.Model, u repositoryUse) error {
-	if !r.wish.Source.IsOwn() && strings.EqualFold(u.Model, m.Model) {
+	if !r.desired.Source.IsOwn() && strings.EqualFold(u.Model, m.Model) {
 		return nil // weights.additional cannot list the model itself, so the engine downloads it, and the manifest gets a note.
 	}
 	if err := r.openHub(); err != nil {

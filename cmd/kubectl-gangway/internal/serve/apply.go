@@ -49,7 +49,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	if len(changes) > 0 && !r.overwrite {
 		return fmt.Errorf("%s already exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
 	}
-	ofQueue, err := r.checkKueue(ctx, d)
+	queueWarnings, err := r.checkKueue(ctx, d)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 			return err
 		}
 	} else {
-		d.Notes = append(d.Notes, ofQueue...) // If the model is new or changed, the API server's warnings have already reported this.
+		d.Notes = append(d.Notes, queueWarnings...) // If the model is new or changed, the API server's warnings have already reported this.
 	}
 
 	r.printChoices(d.Choices)
@@ -119,12 +119,12 @@ func (r *runner) write(ctx context.Context, d decision, secret *corev1.Secret, i
 // checkPods returns an error if the namespace's limits or the nodes' capacity would prevent the model's Pods from
 // running. It adds notes to d about anything that the Pods will have to wait for.
 func (r *runner) checkPods(ctx context.Context, d *decision, before, after *workloadv1alpha1.ModelServing) error {
-	ofNamespace, err := r.checkNamespace(ctx, *d, before)
+	namespaceNotes, err := r.checkNamespace(ctx, *d, before)
 	if err != nil {
 		return err
 	}
-	ofRoom, err := r.checkRoom(ctx, *d, before, after)
-	d.Notes = slices.Concat(d.Notes, ofNamespace, ofRoom)
+	capacityNotes, err := r.checkCapacity(ctx, *d, before, after)
+	d.Notes = slices.Concat(d.Notes, namespaceNotes, capacityNotes)
 	return err
 }
 

@@ -23,7 +23,7 @@ import (
 // checkCapacity checks whether the cluster has capacity for the model. It returns notes about what the Pods must wait
 // for, or a capacitycheck.Refusal error. Free capacity does not affect the manifest, so the same command produces the
 // same model in a full cluster. before is nil for a new model.
-func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workloadv1alpha1.ModelServing) (notes []string, err error) {
+func (r *runner) checkCapacity(ctx context.Context, d decision, before, after *workloadv1alpha1.ModelServing) (notes []string, err error) {
 	change := capacitycheck.Change{Model: after, Demands: capacitycheck.OfNewModel(after), Neighbours: d.neighbours, AllowsDowntime: d.AllowDowntime, IsNoted: d.LacksNodes}
 	if before != nil {
 		change.Demands, err = r.forecastDemands(ctx, after)
@@ -68,7 +68,7 @@ func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.Model
 // a dry run always prints its manifest.
 func (r *runner) notePods(ctx context.Context, d decision) {
 	const unknown = "could not check whether the nodes have enough capacity: "
-	if err := r.readRoom(ctx, &d); err != nil {
+	if err := r.readCapacity(ctx, &d); err != nil {
 		r.printNotes([]string{unknown + err.Error()})
 		return
 	}
@@ -76,7 +76,7 @@ func (r *runner) notePods(ctx context.Context, d decision) {
 	before, after, err := r.withoutWriting(ctx, d)
 	r.noteNamespace(ctx, d, before)
 	if err == nil {
-		notes, err = r.checkRoom(ctx, d, before, after)
+		notes, err = r.checkCapacity(ctx, d, before, after)
 	}
 	if refusal, isRefused := errors.AsType[capacitycheck.Refusal](err); isRefused {
 		notes = []string{refusal.Error()}

@@ -39,7 +39,7 @@ func (r *runner) readCluster(ctx context.Context) (c manifest.Cluster, err error
 		return c, err
 	}
 	for _, read := range []func(context.Context, *manifest.Cluster) error{
-		r.readModels, r.readNamespace, r.readNodes, r.readDevices, r.readSchedulers, r.readGateways, r.readPolicies, r.readClaim,
+		r.readModels, r.readNamespace, r.readNodes, r.readDevices, r.readSchedulers, r.readGateways, r.readPolicies, r.readPVC,
 	} {
 		if err := read(ctx, &c); err != nil {
 			return c, err
@@ -90,7 +90,7 @@ func (r *runner) readNamespace(ctx context.Context, c *manifest.Cluster) error {
 func (r *runner) readNodes(ctx context.Context, c *manifest.Cluster) error {
 	var nodes corev1.NodeList
 	err := r.client.List(ctx, &nodes)
-	if apierrors.IsForbidden(err) && !r.wish.CPU && r.wish.Hardware.GPUMemory == 0 {
+	if apierrors.IsForbidden(err) && !r.desired.CPU && r.desired.Hardware.GPUMemory == 0 {
 		return errors.New("you do not have permission to list nodes, so their GPUs are unknown: specify the memory per GPU, as in --gpu-memory=80Gi, or add --cpu")
 	}
 	c.Nodes = nodes.Items
@@ -105,7 +105,7 @@ func (r *runner) readSchedulers(ctx context.Context, c *manifest.Cluster) (err e
 	}
 	// Skip the check for Kubernetes' gang API if Volcano will schedule the Pods. Looking up a kind that the cluster
 	// lacks repeats API discovery, and rewrites kubectl's discovery cache.
-	if err != nil || c.HasVolcano && r.wish.Scheduler == "" && c.VolcanoIgnoresClaims == "" {
+	if err != nil || c.HasVolcano && r.desired.Scheduler == "" && c.VolcanoIgnoresClaims == "" {
 		return err
 	}
 	c.HasKubernetesGangs, err = apis.HasKind(kubernetes.API.GangKind())
@@ -154,7 +154,7 @@ func (r *runner) listGateways(ctx context.Context, c *manifest.Cluster) (gateway
 		return all.Items, ifAllowed("the Gateways", err)
 	}
 	namespaces := []string{c.Namespace}
-	if namespace, _, isQualified := strings.Cut(r.wish.Route.Gateway, "/"); isQualified {
+	if namespace, _, isQualified := strings.Cut(r.desired.Route.Gateway, "/"); isQualified {
 		namespaces = append(namespaces, cmp.Or(namespace, c.Namespace))
 	}
 	for _, m := range c.Models {

@@ -69,7 +69,7 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
 // runner holds the flags and the state of one run of the serve command.
 type runner struct {
 	*cli.Options
-	wish                                manifest.Options
+	desired                             manifest.Options
 	task, revision, like, baseModel     string
 	dryRun, overwrite, storeToken, wait bool
 	timeout                             time.Duration
@@ -95,7 +95,7 @@ func NewCommand(o *cli.Options) *cobra.Command {
 	}
 	readFlags := r.addFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		_, r.wish.EngineArgs = splitAtDash(cmd, args)
+		_, r.desired.EngineArgs = splitAtDash(cmd, args)
 		if err := readFlags(); err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func splitAtDash(cmd *cobra.Command, args []string) (own, ofEngine []string) {
 func (r *runner) run(ctx context.Context, argument string) error {
 	d, err := r.decide(ctx, argument)
 	if err == nil && !r.dryRun {
-		err = r.readRoom(ctx, &d)
+		err = r.readCapacity(ctx, &d)
 	}
 	if ctx.Err() != nil {
 		fmt.Fprintln(r.ErrOut, "Interrupted. Nothing was changed.")
@@ -134,7 +134,7 @@ func (r *runner) run(ctx context.Context, argument string) error {
 		return err
 	}
 	if !r.wait {
-		fmt.Fprintln(r.Out, r.howToGoOn(d.object))
+		fmt.Fprintln(r.Out, r.nextCommands(d.object))
 		return nil
 	}
 	ready, err := r.follow(ctx, d.object)
@@ -196,17 +196,17 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err != nil {
 		return decision{}, err
 	}
-	d.Notes = slices.Concat(d.Notes, ofAdditional, credentialNotes(r.wish.EngineArgs))
+	d.Notes = slices.Concat(d.Notes, ofAdditional, credentialNotes(r.desired.EngineArgs))
 	return d, r.checkAccess(ctx, d.Choices)
 }
 
 // choose picks the model's settings and generates its manifests. It uses only data that has already been read.
 func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, error) {
-	wish, err := r.withAccess(m)
+	desired, err := r.withAccess(m)
 	if err != nil {
 		return decision{}, err
 	}
-	choices, err := manifest.Choose(m, cluster, wish)
+	choices, err := manifest.Choose(m, cluster, desired)
 	if err != nil {
 		return decision{}, err
 	}
@@ -245,14 +245,14 @@ func (r *runner) render(choices *manifest.Choices, cluster manifest.Cluster) (_ 
 }
 
 func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model, err error) {
-	r.wish.Source, err = weightsurl.Parse(argument)
+	r.desired.Source, err = weightsurl.Parse(argument)
 	if err != nil {
 		return nil, err
 	}
 	if err := r.checkSource(argument); err != nil {
 		return nil, err
 	}
-	if r.wish.Source.IsOwn() {
+	if r.desired.Source.IsOwn() {
 		return r.readLike(ctx)
 	}
 	repository, err := r.readHub(ctx, argument)

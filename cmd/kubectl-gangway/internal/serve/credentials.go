@@ -32,15 +32,15 @@ func isCredential(name, value string) bool {
 // credentialExposure returns a message that explains that a variable or flag would expose a credential, and how to
 // avoid that. argument is the argument as the user wrote it, without the value, and name is the name of the variable or
 // flag.
-func showsCredential(argument, name string) string {
-	way := "store it in a Secret, and specify the Secret with --secret"
+func credentialExposure(argument, name string) string {
+	remedy := "store it in a Secret, and specify the Secret with --secret"
 	switch {
 	case keyOfWeights.MatchString(name) && commandline.IsFlag(name):
-		way = "store it in a Secret as " + tokenKey + ", and specify the Secret with --secret"
+		remedy = "store it in a Secret as " + tokenKey + ", and specify the Secret with --secret"
 	case keyOfEngine.MatchString(name) || commandline.IsFlag(name):
-		way = "use $(NAME) as its value, and set that variable from a Secret in the --dry-run manifest; to authenticate clients, require API keys at the Gateway"
+		remedy = "use $(NAME) as its value, and set that variable from a Secret in the --dry-run manifest; to authenticate clients, require API keys at the Gateway"
 	}
-	return fmt.Sprintf("%s=... would expose a credential to everyone who can read the model: %s", words.Printable(argument), way)
+	return fmt.Sprintf("%s=... would expose a credential to everyone who can read the model: %s", words.Printable(argument), remedy)
 }
 
 // credentialNotes returns a note for each engine flag that contains a credential. A credential in --env is an error,
@@ -53,7 +53,7 @@ func credentialNotes(args []string) (notes []string) {
 			return value != "" && value != commandline.Unreadable && isCredential(flag.Name, value)
 		}
 		if slices.ContainsFunc(command.List(flag), isShown) {
-			notes = append(notes, showsCredential(flag.Name, flag.Name))
+			notes = append(notes, credentialExposure(flag.Name, flag.Name))
 		}
 	}
 	return notes

@@ -27,14 +27,14 @@ import (
 )
 
 func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err error) {
-	if r.wish.CPU {
+	if r.desired.CPU {
 		return nil
 	}
 	c.Devices, err = nodeinventory.Catalog(ctx, r.client)
 	if err != nil || len(c.Devices.Devices) > 0 {
 		return err
 	}
-	isDenied, mayAssumeNodes := c.Devices.IsDenied, r.wish.Hardware.GPUMemory > 0 || len(r.wish.Hardware.NodeSelector) > 0
+	isDenied, mayAssumeNodes := c.Devices.IsDenied, r.desired.Hardware.GPUMemory > 0 || len(r.desired.Hardware.NodeSelector) > 0
 	if !isDenied && !mayAssumeNodes {
 		return nil
 	}
@@ -53,10 +53,10 @@ func (r *runner) readDevices(ctx context.Context, c *manifest.Cluster) (err erro
 // mayUseDRA reports whether the model's Pods could get a ResourceClaim. It lets serve skip some API requests in
 // clusters without DRA.
 func (r *runner) mayUseDRA(c *manifest.Cluster) bool {
-	if r.wish.CPU {
+	if r.desired.CPU {
 		return false
 	}
-	return len(c.Devices.Devices)+len(c.Devices.ClassNames()) > 0 || c.Devices.IsDenied && (r.wish.Hardware.Mechanism == sizing.DRA || len(c.ModelServings) > 0)
+	return len(c.Devices.Devices)+len(c.Devices.ClassNames()) > 0 || c.Devices.IsDenied && (r.desired.Hardware.Mechanism == sizing.DRA || len(c.ModelServings) > 0)
 }
 
 // readVolcano records in c whether Volcano's configuration makes it ignore ResourceClaims.

@@ -19,17 +19,17 @@ import (
 // chooseOrRepeat sizes the model for the current cluster. If that would change an existing model but repeating the model's earlier
 // sizing would not, it returns the earlier sizing instead. With --overwrite or --dry-run, it always uses the current cluster.
 func (r *runner) chooseOrRepeat(ctx context.Context, m *model.Model, cluster manifest.Cluster) (decision, error) {
-	wish, err := r.withAccess(m)
+	desired, err := r.withAccess(m)
 	if err != nil {
 		return decision{}, err
 	}
 	d, err := r.choose(m, cluster)
-	existing, exists := manifest.FindExisting(m, cluster, wish)
+	existing, exists := manifest.FindExisting(m, cluster, desired)
 	if !exists || r.overwrite || r.dryRun || err == nil && r.isUnchanged(ctx, d) {
 		return d, err
 	}
 	existing.Selector = r.readSelector(ctx, existing)
-	for choices := range manifest.Repeat(m, cluster, wish, existing) {
+	for choices := range manifest.Repeat(m, cluster, desired, existing) {
 		if earlier, err := r.render(choices, cluster); err == nil && r.isUnchanged(ctx, earlier) {
 			return earlier, nil
 		}
@@ -74,7 +74,7 @@ func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1
 	if !strings.Contains(record, `"recoveryPolicy"`) { // Gangway 0.5.0 also selected nodes by fewer labels.
 		after.Spec.RecoveryPolicy, pod.Affinity, pod.NodeSelector = before.Spec.RecoveryPolicy, earlier.Affinity, map[string]string{}
 		maps.Copy(pod.NodeSelector, earlier.NodeSelector)
-		maps.Copy(pod.NodeSelector, r.wish.Hardware.NodeSelector)
+		maps.Copy(pod.NodeSelector, r.desired.Hardware.NodeSelector)
 	}
 	if d.HasObstacles { // Earlier releases did not exclude nodes for their drivers or disks.
 		pod.Affinity = earlier.Affinity

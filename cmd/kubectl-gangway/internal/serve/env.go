@@ -21,7 +21,7 @@ func parseEnv(assignments []string) (env []manifest.Variable, _ error) {
 		case !hasValue || !variableName.MatchString(name):
 			return nil, fmt.Errorf("--env number %d is invalid: use NAME=VALUE, as in --env=VLLM_LOGGING_LEVEL=DEBUG", i+1)
 		case isCredential(name, value):
-			return nil, errors.New(showsCredential("--env="+name, name))
+			return nil, errors.New(credentialExposure("--env="+name, name))
 		}
 		env = slices.DeleteFunc(env, func(v manifest.Variable) bool { return v.Name == name })
 		env = append(env, manifest.Variable{Name: name, Value: value})

@@ -84,7 +84,7 @@ func TestEstimates(t *testing.T) {
 		w.must(err)
 		hasSizes := map[string]bool{}
 		add := func(pool, flags string) {
-			r.wish = manifest.Options{Engine: "vllm", EngineArgs: strings.Fields(flags), Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool}}}
+			r.desired = manifest.Options{Engine: "vllm", EngineArgs: strings.Fields(flags), Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool}}}
 			withDraft := *m
 			_, err := r.readAdditional(t.Context(), &withDraft)
 			w.must(err)

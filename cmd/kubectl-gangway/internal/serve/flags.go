@@ -24,7 +24,7 @@ import (
 // addFlags registers the command's flags. It returns a function to call after parsing, which completes r.desired from
 // the flags and validates them.
 func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
-	flags, w := cmd.Flags(), &r.wish
+	flags, w := cmd.Flags(), &r.desired
 	flags.SortFlags = false
 
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the manifest without changing anything.")
@@ -155,7 +155,7 @@ func parseOffload(text string, isSet bool) (manifest.Offload, error) {
 }
 
 func (r *runner) checkSharing() error {
-	switch w := &r.wish; {
+	switch w := &r.desired; {
 	case w.ShareGPUs && w.CPU:
 		return errors.New("--share-gpus swaps models on shared GPUs, but --cpu does not use GPUs: remove one of the flags")
 	case w.ShareGPUs && w.Replicas != nil && *w.Replicas == 0:
@@ -169,7 +169,7 @@ func (r *runner) checkQueue(name string) error {
 	case name == "":
 	case len(validation.IsDNS1123Subdomain(name)) > 0 || len(name) > validation.LabelValueMaxLength:
 		return fmt.Errorf("--queue=%+.100q is invalid: use a name from kubectl get localqueues that has at most %d characters", name, validation.LabelValueMaxLength)
-	case r.wish.Scheduler == podmeta.SchedulerVolcano:
+	case r.desired.Scheduler == podmeta.SchedulerVolcano:
 		return errors.New("--queue is for Kueue, which cannot admit a model that Volcano schedules: remove --scheduler to use Kueue, or --queue to use Volcano")
 	}
 	return nil
@@ -178,7 +178,7 @@ func (r *runner) checkQueue(name string) error {
 // checkFlags rejects invalid flag values and conflicting flags. It skips whatever the admission rules can check without
 // an API server, because render runs those rules.
 func (r *runner) checkFlags() error {
-	w := &r.wish
+	w := &r.desired
 	switch {
 	case w.Claim != "" && w.HostPath != "":
 		return errors.New("--claim and --host-path both set where to store the weights: use only one")
@@ -200,7 +200,7 @@ func (r *runner) checkFlags() error {
 }
 
 func (r *runner) checkNodeFlags() error {
-	w := &r.wish
+	w := &r.desired
 	if w.RuntimeClass != "" && len(validation.IsDNS1123Subdomain(w.RuntimeClass)) > 0 {
 		return fmt.Errorf("--runtime-class=%+.100q is invalid: use a name from kubectl get runtimeclasses, such as nvidia", w.RuntimeClass)
 	}

@@ -42,11 +42,11 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 	for {
 		ms := &workloadv1alpha1.ModelServing{}
 		err := r.client.Get(ctx, client.ObjectKeyFromObject(object), ms)
-		s := cmp.Or(r.failedTurn(ctx, ms), stepOf(ms))
+		s := cmp.Or(r.failedStartup(ctx, ms), stepOf(ms))
 		switch {
 		case ctx.Err() != nil:
 			p.endLine()
-			fmt.Fprintf(r.ErrOut, "Interrupted. %s remains in the cluster.\n%s\n", name, r.howToGoOn(object))
+			fmt.Fprintf(r.ErrOut, "Interrupted. %s remains in the cluster.\n%s\n", name, r.nextCommands(object))
 			return nil, interrupted
 		case apierrors.IsNotFound(err), ms.DeletionTimestamp != nil:
 			return nil, fmt.Errorf("%s was deleted before it was Ready", name)
@@ -74,7 +74,7 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 // failedStartup returns a step that reports the failure if a swapped model failed to start and yielded its GPUs.
 // Otherwise it returns the zero step. Such a model is Ready, like any model that is scaled to zero, and only its
 // HTTPRoute records the failure.
-func (r *runner) failedTurn(ctx context.Context, ms *workloadv1alpha1.ModelServing) step {
+func (r *runner) failedStartup(ctx context.Context, ms *workloadv1alpha1.ModelServing) step {
 	if !stepOf(ms).isReady || !meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		return step{}
 	}
@@ -105,7 +105,7 @@ func (r *runner) podCannotDownload(ctx context.Context, ms *workloadv1alpha1.Mod
 	return slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return initcontainer.NeedsUser(&pod) })
 }
 
-func (r *runner) howToGoOn(ms *workloadv1alpha1.ModelServing) string {
+func (r *runner) nextCommands(ms *workloadv1alpha1.ModelServing) string {
 	name := cli.ModelServing.Argument(ms.Name)
 	return fmt.Sprintf("To watch it: %s\nTo delete it: %s",
 		r.kubectl(ms.Namespace, "gangway", "status", name, "--watch"), r.kubectl(ms.Namespace, "delete", name))
@@ -134,15 +134,15 @@ var stages = map[string]string{
 // These are the failure reasons that only the user can fix, for the conditions Ready, WeightsReady and RouteReady, in
 // that order.
 var (
-	lastingFaults = []string{
+	lastingFailures = []string{
 		workloadv1alpha1.ReasonInvalidSpec, workloadv1alpha1.ReasonNameConflict, workloadv1alpha1.ReasonRolloutStalled, workloadv1alpha1.ReasonNameNotServed,
 		workloadv1alpha1.ReasonNewRevisionFails, workloadv1alpha1.ReasonNewPodFails,
 	}
-	weightsFaults = []string{
+	weightsFailures = []string{
 		"ModelNotFound", "RevisionNotFound", "ModelGated", "AccessDenied", "InvalidSecret", "NoWeights", "ClaimNotFound",
 		"VolumeFull", "VolumeNotWritable", "ClientMissing", "SeveralQuantizations",
 	}
-	routeFaults = []string{workloadv1alpha1.ReasonHostConflict, workloadv1alpha1.ReasonRouteShadowed, workloadv1alpha1.ReasonClosedByPolicy}
+	routeFailures = []string{workloadv1alpha1.ReasonHostConflict, workloadv1alpha1.ReasonRouteShadowed, workloadv1alpha1.ReasonClosedByPolicy}
 )
 
 func stepOf(ms *workloadv1alpha1.ModelServing) step {
@@ -168,11 +168,11 @@ func stepOf(ms *workloadv1alpha1.ModelServing) step {
 		// During a rollout, the crashing Pods may be the old ones that are being replaced.
 		s.needsUser = !meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress)
 	case workloadv1alpha1.ReasonWeightsFailed:
-		s.needsUser = hasReason(workloadv1alpha1.ConditionWeightsReady, weightsFaults)
+		s.needsUser = hasReason(workloadv1alpha1.ConditionWeightsReady, weightsFailures)
 	case workloadv1alpha1.ReasonRouteNotReady:
-		s.needsUser = hasReason(workloadv1alpha1.ConditionRouteReady, routeFaults)
+		s.needsUser = hasReason(workloadv1alpha1.ConditionRouteReady, routeFailures)
 	default:
-		s.needsUser = slices.Contains(lastingFaults, ready.Reason)
+		s.needsUser = slices.Contains(lastingFailures, ready.Reason)
 	}
 	return s
 }

@@ -44,7 +44,7 @@ func TestPopularModels(t *testing.T) {
 		row := f.Name
 		for _, pool := range pools {
 			for name, parsers := range map[string]string{"vllm": f.VLLM, "sglang": f.SGLang} {
-				r.wish = manifest.Options{Engine: name, Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool.name}}}
+				r.desired = manifest.Options{Engine: name, Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool.name}}}
 				d, err := r.choose(m, cluster)
 				if isTooLarge(err) {
 					row += map[string]string{"vllm": "\t-"}[name]

@@ -13,7 +13,7 @@ import (
 
 // readCapacity adds the cluster's nodes and Pods, and the namespace's quotas, to d. The capacity checks use them to
 // decide whether the model fits.
-func (r *runner) readRoom(ctx context.Context, d *decision) error {
+func (r *runner) readCapacity(ctx context.Context, d *decision) error {
 	config, err := r.Config.ToRESTConfig()
 	if err != nil {
 		return fmt.Errorf("read the kubeconfig: %w", err)

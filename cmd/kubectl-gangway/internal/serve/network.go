@@ -56,7 +56,7 @@ type podNetwork struct {
 // r.desired.Network and r.network. It must run before any request to the Hugging Face Hub, which may be reachable only
 // with the Pods' proxy and CA certificates.
 func (r *runner) readNetwork(ctx context.Context) error {
-	n := &r.wish.Network
+	n := &r.desired.Network
 	if *n == (manifest.Network{}) {
 		return nil
 	}
@@ -69,9 +69,9 @@ func (r *runner) readNetwork(ctx context.Context) error {
 		return err
 	}
 	r.network.Proxy = n.Proxy
-	if n.Proxy != "" && r.wish.Secret != "" {
+	if n.Proxy != "" && r.desired.Secret != "" {
 		var secret corev1.Secret
-		err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: r.wish.Secret}, &secret)
+		err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: r.desired.Secret}, &secret)
 		if err := ifAllowed("the Secret", err); err != nil {
 			return err
 		}
@@ -87,7 +87,7 @@ func (r *runner) readNetwork(ctx context.Context) error {
 }
 
 func (r *runner) readBundle(ctx context.Context, c client.Reader, name client.ObjectKey) error {
-	n := &r.wish.Network
+	n := &r.desired.Network
 	var bundle corev1.ConfigMap
 	err := c.Get(ctx, name, &bundle)
 	files := map[string][]byte{}

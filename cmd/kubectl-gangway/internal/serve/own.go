@@ -22,7 +22,7 @@ var localPath = regexp.MustCompile(`^([./\\~]|[A-Za-z]:[/\\])`)
 // checkSource rejects flags that do not apply to the source of the weights, and invalid names in --secret and
 // --service-account.
 func (r *runner) checkSource(argument string) error {
-	w := &r.wish
+	w := &r.desired
 	for flag, name := range map[string]string{"--secret": w.Secret, "--service-account": w.ServiceAccount} {
 		if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
 			// Do not print the value, which may be the credential itself.
@@ -41,7 +41,7 @@ func (r *runner) checkSource(argument string) error {
 }
 
 func (r *runner) checkOwnSource() error {
-	switch w := &r.wish; {
+	switch w := &r.desired; {
 	case r.like == "":
 		return fmt.Errorf("the size and model family of %s are unknown because only the Pods read it: "+
 			"specify its base model, as in --like=Qwen/Qwen3-8B, or a directory with its config.json, as in --like=./my-model", w.Source)

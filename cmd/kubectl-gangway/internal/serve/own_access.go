@@ -44,12 +44,12 @@ var secretForms = map[weightsurl.Scheme]struct {
 
 // readPVC reads the access modes of the PersistentVolumeClaim that holds the user's own weights. They determine how
 // many nodes can mount it.
-func (r *runner) readClaim(ctx context.Context, c *manifest.Cluster) error {
-	if r.wish.Source.Scheme != weightsurl.PVC {
+func (r *runner) readPVC(ctx context.Context, c *manifest.Cluster) error {
+	if r.desired.Source.Scheme != weightsurl.PVC {
 		return nil
 	}
 	var claim corev1.PersistentVolumeClaim
-	err := r.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: r.wish.Source.Holder}, &claim)
+	err := r.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: r.desired.Source.Holder}, &claim)
 	c.ClaimModes = claim.Spec.AccessModes
 	return ifAllowed("the claim", err)
 }

@@ -69,12 +69,12 @@ const forwardedPort = "8080"
 func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address string) {
 	address = strings.Replace(address, "*", "llm", 1)
 	fmt.Fprintf(r.Out, "\nThe model %s is served at %s/v1.", c.ServedName, address)
-	switch guard := c.Listener.AccessPolicy; {
-	case guard == nil:
-	case guard.Spec.APIKeys == nil:
-		fmt.Fprintf(r.Out, " Set API_KEY to a token issued by %s.", guard.Spec.JWT[0].Issuer)
+	switch policy := c.Listener.AccessPolicy; {
+	case policy == nil:
+	case policy.Spec.APIKeys == nil:
+		fmt.Fprintf(r.Out, " Set API_KEY to a token issued by %s.", policy.Spec.JWT[0].Issuer)
 	default: // Also offer to create a key, because the Secret may contain only hashes.
-		fmt.Fprintf(r.Out, " Set API_KEY to a key from the Secret %s/%s, or create one with kubectl gangway key create.", guard.Namespace, guard.Spec.APIKeys.Secret)
+		fmt.Fprintf(r.Out, " Set API_KEY to a key from the Secret %s/%s, or create one with kubectl gangway key create.", policy.Namespace, policy.Spec.APIKeys.Secret)
 	}
 	fmt.Fprint(r.Out, " Try it:\n\n")
 
@@ -118,19 +118,19 @@ func isReachable(ctx context.Context, address string) bool {
 
 // exampleRequest returns the URL path of an example request for a task, and the curl arguments that send its body.
 func exampleRequest(task model.Task, name string) (path, body string) {
-	var members string
+	var bodyFields string
 	switch task {
 	case model.Transcription:
 		return "/v1/audio/transcriptions", "--form-string " + shell.Word("model="+name) + " -F file=@speech.wav"
 	case model.Embedding:
-		path, members = "/v1/embeddings", `"input": "What is a gangway?"`
+		path, bodyFields = "/v1/embeddings", `"input": "What is a gangway?"`
 	case model.Reranking:
-		path, members = "/v1/rerank", `"query": "What is a gangway?", "documents": ["A kind of fruit.", "A gangway is a bridge to a ship."]`
+		path, bodyFields = "/v1/rerank", `"query": "What is a gangway?", "documents": ["A kind of fruit.", "A gangway is a bridge to a ship."]`
 	case model.Completion:
-		path, members = "/v1/completions", `"prompt": "A gangway is", "max_tokens": 30`
+		path, bodyFields = "/v1/completions", `"prompt": "A gangway is", "max_tokens": 30`
 	case model.Chat:
-		path, members = "/v1/chat/completions", `"messages": [{"role": "user", "content": "Say hello."}]`
+		path, bodyFields = "/v1/chat/completions", `"messages": [{"role": "user", "content": "Say hello."}]`
 	}
 	quoted, _ := json.Marshal(name) // Marshaling a string cannot fail.
-	return path, "-H 'Content-Type: application/json' \\\n    -d " + shell.Word(fmt.Sprintf(`{"model": %s, %s}`, quoted, members))
+	return path, "-H 'Content-Type: application/json' \\\n    -d " + shell.Word(fmt.Sprintf(`{"model": %s, %s}`, quoted, bodyFields))
 }

@@ -22,7 +22,7 @@ import (
 
 // readQueue reads the ResourceFlavors of the model's Kueue queue, if the model has a queue.
 func (r *runner) readQueue(ctx context.Context, m *model.Model, c *manifest.Cluster) (err error) {
-	name := manifest.QueueName(m, *c, r.wish)
+	name := manifest.QueueName(m, *c, r.desired)
 	if name == "" {
 		return nil
 	}

@@ -27,21 +27,21 @@ const (
 // withAccess returns a copy of the desired options, with the Hugging Face Hub endpoint and the Secret that the Pods
 // need to download the model.
 func (r *runner) withAccess(m *model.Model) (manifest.Options, error) {
-	wish := r.wish
-	if wish.Source.IsOwn() {
-		return wish, nil // The Pods do not download these weights from the Hub.
+	desired := r.desired
+	if desired.Source.IsOwn() {
+		return desired, nil // The Pods do not download these weights from the Hub.
 	}
-	wish.Network.Hub = r.hub.Endpoint()
+	desired.Network.Hub = r.hub.Endpoint()
 	if r.storeToken && r.hub.Credentials() == nil {
-		return wish, errors.New("--store-token found no token to store: set HF_TOKEN, or run hf auth login")
+		return desired, errors.New("--store-token found no token to store: set HF_TOKEN, or run hf auth login")
 	}
 	if len(m.GatedRepositories()) > 0 || r.hub.HasPassword() || r.storeToken {
-		wish.Secret = cmp.Or(wish.Secret, defaultSecret)
+		desired.Secret = cmp.Or(desired.Secret, defaultSecret)
 	}
 	if r.hub.IsMirror() && !r.hub.HasPassword() { // An endpoint URL that contains a password goes into the Secret instead.
-		wish.Endpoint = r.hub.Endpoint()
+		desired.Endpoint = r.hub.Endpoint()
 	}
-	return wish, nil
+	return desired, nil
 }
 
 // secretCommand returns the kubectl command that creates the Secret with the user's Hugging Face credentials. The

@@ -21,7 +21,7 @@ import (
 
 // alias is an additional model name that several models can share, together with the scope in which the name applies.
 type alias struct {
-	place aliaspolicydiff.AliasScope
+	scope aliaspolicydiff.AliasScope
 	name  string
 }
 

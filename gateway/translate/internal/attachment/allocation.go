@@ -24,28 +24,28 @@ import (
 type reducedRequest struct {
 	route objectindex.Ref
 	// position is the index of the request in routeCandidate.requests.
-	position int
-	left     parentRequest
+	position  int
+	remaining parentRequest
 }
 
 // findReducedRequests returns, for each route, the parentRequests that were not granted in full. Most routes have none,
 // so adding a route invalidates only the routes that it displaces.
-func findReducedRequests(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limits Limits) *memo.Table[objectindex.Ref, []reducedRequest] {
-	byGateway := memo.Group(claimants, func(a, b *routeCandidate) int { return routes.CompareAge(a.route, b.route) },
+func findReducedRequests(candidates *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limits Limits) *memo.Table[objectindex.Ref, []reducedRequest] {
+	byGateway := memo.Group(candidates, func(a, b *routeCandidate) int { return routes.CompareAge(a.route, b.route) },
 		func(_ objectindex.Ref, c *routeCandidate, put func(types.NamespacedName, *routeCandidate)) {
 			for gateway := range c.gateways {
 				put(gateway, c)
 			}
 		})
-	crowded := findCrowding(claimants, finder, limits.Endpoints)
-	contests := memo.Each(byGateway, func(gateway types.NamespacedName, oldestFirst []*routeCandidate) *[]reducedRequest {
+	overLimit := findOverEndpointLimit(candidates, finder, limits.Endpoints)
+	allocations := memo.Each(byGateway, func(gateway types.NamespacedName, oldestFirst []*routeCandidate) *[]reducedRequest {
 		relevant := limits
-		if crowded.Get(gateway) == nil {
+		if overLimit.Get(gateway) == nil {
 			relevant.Endpoints = 0
 		}
 		return new(allocateGateway(gateway, oldestFirst, relevant, func(b *backends.Backend) int { return finder.Of(b.ID).Count }))
 	})
-	return memo.Group(contests, func(a, b reducedRequest) int { return cmp.Compare(a.position, b.position) },
+	return memo.Group(allocations, func(a, b reducedRequest) int { return cmp.Compare(a.position, b.position) },
 		func(_ types.NamespacedName, all *[]reducedRequest, put func(objectindex.Ref, reducedRequest)) {
 			for _, s := range *all {
 				put(s.route, s)
@@ -55,8 +55,8 @@ func findReducedRequests(claimants *memo.Table[objectindex.Ref, *routeCandidate]
 
 // findOverEndpointLimit returns a table with an entry for each Gateway whose candidate routes together have more
 // endpoints than the limit. Only for those Gateways does the allocation depend on endpoints, which change constantly.
-func findCrowding(claimants *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
-	wanted := memo.Count(claimants, func(c *routeCandidate, put func(BackendUse)) {
+func findOverEndpointLimit(candidates *memo.Table[objectindex.Ref, *routeCandidate], finder *backendservers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
+	wanted := memo.Count(candidates, func(c *routeCandidate, put func(BackendUse)) {
 		if limit == 0 {
 			return
 		}
@@ -107,78 +107,78 @@ type listenerAllocation struct {
 	domains map[string]sets.Set[string]
 }
 
-func allocateGateway(gateway types.NamespacedName, oldestFirst []*routeCandidate, limits Limits, countServers func(*backends.Backend) int) (setbacks []reducedRequest) {
+func allocateGateway(gateway types.NamespacedName, oldestFirst []*routeCandidate, limits Limits, countServers func(*backends.Backend) int) (reduced []reducedRequest) {
 	c := &gatewayAllocation{limits: limits, listeners: map[string]*listenerAllocation{}, countServers: countServers, backends: sets.New[string]()}
 	c.hasGRPC = slices.ContainsFunc(oldestFirst, func(c *routeCandidate) bool { return c.route.Kind == objectindex.GRPCRoute })
-	for _, claimant := range oldestFirst {
-		for i := range claimant.claims {
-			if claimant.claims[i].gateway != gateway {
+	for _, candidate := range oldestFirst {
+		for i := range candidate.requests {
+			if candidate.requests[i].gateway != gateway {
 				continue
 			}
-			if left := c.admit(claimant.route, &claimant.claims[i]); left != nil {
-				setbacks = append(setbacks, reducedRequest{claimant.route.Ref, i, *left})
+			if left := c.admit(candidate.route, &candidate.requests[i]); left != nil {
+				reduced = append(reduced, reducedRequest{candidate.route.Ref, i, *left})
 			}
 		}
 	}
-	return setbacks
+	return reduced
 }
 
 // admit grants a route the part of a parentRequest that older routes have left available. It returns the reduced or
 // rejected request, or nil if the request is unchanged.
-func (c *gatewayAllocation) admit(r *routes.Route, wanted *parentRequest) *parentRequest {
-	isNew := c.last != r
-	if isNew && c.limits.Routes.IsExceededBy(c.routes+1) {
-		return new(wanted.unread(report.Newf(ReasonLimitExceeded, "The Gateway has %d older routes, which is the limit; use another Gateway", c.limits.Routes)))
+func (a *gatewayAllocation) admit(r *routes.Route, wanted *parentRequest) *parentRequest {
+	isNew := a.last != r
+	if isNew && a.limits.Routes.IsExceededBy(a.routes+1) {
+		return new(wanted.rejectedEarly(report.Newf(ReasonLimitExceeded, "The Gateway has %d older routes, which is the limit; use another Gateway", a.limits.Routes)))
 	}
-	if wanted.refusal.Found() {
+	if wanted.rejection.Found() {
 		return nil
 	}
-	places := c.withoutRivals(r, wanted.places)
-	if problem := c.refusal(r, places); problem.Found() {
-		return new(wanted.refused(problem))
+	bindings := a.withoutConflicts(r, wanted.bindings)
+	if problem := a.checkBindings(r, bindings); problem.Found() {
+		return new(wanted.rejected(problem))
 	}
 	if isNew {
-		if problem := c.reserveEndpoints(r); problem.Found() {
-			return new(wanted.refused(problem))
+		if problem := a.reserveEndpoints(r); problem.Found() {
+			return new(wanted.rejected(problem))
 		}
-		c.routes, c.last = c.routes+1, r
+		a.routes, a.last = a.routes+1, r
 	}
-	places, shared := c.occupy(r, places)
-	if len(places) == len(wanted.places) && shared == nil {
+	bindings, shared := a.occupy(r, bindings)
+	if len(bindings) == len(wanted.bindings) && shared == nil {
 		return nil
 	}
 	left := *wanted
-	left.places, left.shared = places, shared
+	left.bindings, left.shared = bindings, shared
 	return &left
 }
 
-func (c *gatewayAllocation) allocationOf(p ListenerBinding) *listenerAllocation {
-	h := c.listeners[p.ID]
+func (a *gatewayAllocation) allocationOf(p ListenerBinding) *listenerAllocation {
+	h := a.listeners[p.ID]
 	if h == nil {
 		h = &listenerAllocation{domains: map[string]sets.Set[string]{}}
-		c.listeners[p.ID] = h
+		a.listeners[p.ID] = h
 	}
 	return h
 }
 
 // conflictingKind maps HTTPRoute and GRPCRoute to each other, because the specification allows only one of the two
 // kinds on a hostname.
-var rivals = map[string]string{objectindex.HTTPRoute: objectindex.GRPCRoute, objectindex.GRPCRoute: objectindex.HTTPRoute}
+var conflictingKind = map[string]string{objectindex.HTTPRoute: objectindex.GRPCRoute, objectindex.GRPCRoute: objectindex.HTTPRoute}
 
 // withoutConflicts returns the bindings without the listeners on which an older route of the conflicting kind
 // (HTTPRoute or GRPCRoute) uses one of the route's hostnames.
-func (c *gatewayAllocation) withoutRivals(r *routes.Route, places []ListenerBinding) []ListenerBinding {
-	if !c.hasGRPC {
-		return places
+func (a *gatewayAllocation) withoutConflicts(r *routes.Route, bindings []ListenerBinding) []ListenerBinding {
+	if !a.hasGRPC {
+		return bindings
 	}
-	hasRival := func(p ListenerBinding) bool {
-		held := c.allocationOf(p).domains[rivals[r.Kind]]
-		return len(held) > 0 && slices.ContainsFunc(p.Domains, func(domain string) bool { return intersectsAny(domain, held) })
+	hasConflict := func(p ListenerBinding) bool {
+		taken := a.allocationOf(p).domains[conflictingKind[r.Kind]]
+		return len(taken) > 0 && slices.ContainsFunc(p.Domains, func(domain string) bool { return intersectsAny(domain, taken) })
 	}
-	if !slices.ContainsFunc(places, hasRival) {
-		return places
+	if !slices.ContainsFunc(bindings, hasConflict) {
+		return bindings
 	}
-	return slices.DeleteFunc(slices.Clone(places), hasRival)
+	return slices.DeleteFunc(slices.Clone(bindings), hasConflict)
 }
 
 func intersectsAny(domain string, others sets.Set[string]) bool {
@@ -195,13 +195,13 @@ func intersectsAny(domain string, others sets.Set[string]) bool {
 
 // checkBindings returns the problem that prevents a route from using the bindings that remain after hostname conflicts:
 // either none remain, or a listener has reached its route limit.
-func (c *gatewayAllocation) refusal(r *routes.Route, places []ListenerBinding) report.Problem {
-	if len(places) == 0 {
+func (a *gatewayAllocation) checkBindings(r *routes.Route, bindings []ListenerBinding) report.Problem {
+	if len(bindings) == 0 {
 		return report.New(ReasonHostnameConflict, "An older route of another kind has the same hostname on the listener; use another hostname")
 	}
-	for _, p := range places {
-		if h := c.allocationOf(p); h.last != r && c.limits.RoutesPerListener.IsExceededBy(h.routes+1) {
-			return report.Newf(ReasonLimitExceeded, "Listener %q has %d older routes, which is the limit; use another listener", p.Name, c.limits.RoutesPerListener)
+	for _, p := range bindings {
+		if h := a.allocationOf(p); h.last != r && a.limits.RoutesPerListener.IsExceededBy(h.routes+1) {
+			return report.Newf(ReasonLimitExceeded, "Listener %q has %d older routes, which is the limit; use another listener", p.Name, a.limits.RoutesPerListener)
 		}
 	}
 	return report.Problem{}
@@ -209,50 +209,50 @@ func (c *gatewayAllocation) refusal(r *routes.Route, places []ListenerBinding) r
 
 // reserveEndpoints adds the addresses of the route's backends to the Gateway's total, except for backends that an older
 // route already uses. It returns a problem instead if the addresses do not fit within the limit.
-func (c *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
-	if c.limits.Endpoints == 0 {
+func (a *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
+	if a.limits.Endpoints == 0 {
 		return report.Problem{}
 	}
 	var added []string
 	count := 0
 	for _, b := range r.Backends {
-		if !c.backends.Has(b.Name) {
-			added, count = append(added, b.Name), count+c.countServers(b)
+		if !a.backends.Has(b.Name) {
+			added, count = append(added, b.Name), count+a.countServers(b)
 		}
 	}
-	c.isFull = c.isFull || c.limits.Endpoints.IsExceededBy(c.endpoints+count)
-	if c.isFull && count > 0 {
+	a.isFull = a.isFull || a.limits.Endpoints.IsExceededBy(a.endpoints+count)
+	if a.isFull && count > 0 {
 		return report.Newf(ReasonLimitExceeded, "The backends have %d addresses, and the backends of the Gateway's older routes have %d; the limit is %d; use another Gateway",
-			count, c.endpoints, c.limits.Endpoints)
+			count, a.endpoints, a.limits.Endpoints)
 	}
-	c.endpoints += count
-	c.backends.Insert(added...)
+	a.endpoints += count
+	a.backends.Insert(added...)
 	return report.Problem{}
 }
 
 // occupy records that a route uses the given bindings. On a listener that does not serve HTTP, all connections for a
 // domain go to a single route. It therefore returns the bindings without the domains that older routes use, and the
 // quoted names of the affected listeners.
-func (c *gatewayAllocation) occupy(r *routes.Route, places []ListenerBinding) (left []ListenerBinding, shared []string) {
-	left = places
-	for i, p := range places {
-		h := c.allocationOf(p)
+func (a *gatewayAllocation) occupy(r *routes.Route, bindings []ListenerBinding) (left []ListenerBinding, shared []string) {
+	left = bindings
+	for i, p := range bindings {
+		h := a.allocationOf(p)
 		if h.last == r {
 			continue // An earlier parentRef of this route has already selected the listener.
 		}
 		h.routes, h.last = h.routes+1, r
-		if p.IsHTTP() && !c.hasGRPC {
+		if p.IsHTTP() && !a.hasGRPC {
 			continue
 		}
 		if h.domains[r.Kind] == nil {
 			h.domains[r.Kind] = sets.New[string]()
 		}
-		held := h.domains[r.Kind]
-		if !p.IsHTTP() && held.HasAny(p.Domains...) {
+		taken := h.domains[r.Kind]
+		if !p.IsHTTP() && taken.HasAny(p.Domains...) {
 			left, shared = slices.Clone(left), append(shared, strconv.Quote(p.Name))
-			left[i].Domains = slices.DeleteFunc(slices.Clone(p.Domains), held.Has)
+			left[i].Domains = slices.DeleteFunc(slices.Clone(p.Domains), taken.Has)
 		}
-		held.Insert(p.Domains...)
+		taken.Insert(p.Domains...)
 	}
 	return left, shared
 }

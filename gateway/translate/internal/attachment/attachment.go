@@ -32,15 +32,15 @@ type Attachment struct {
 	// Status has an entry for each parentRef that refers to one of this controller's Gateways.
 	Status []gatewayv1.RouteParentStatus
 	// requests contains the original parentRequest for each entry in Status.
-	claims []parentRequest
+	requests []parentRequest
 }
 
 // AcceptedOn reports whether the Status entry at index parent is accepted and selects the listener with the given ID.
 // It also returns that entry's Gateway.
 func (a *Attachment) AcceptedOn(parent int, listener string) (gateway types.NamespacedName, ok bool) {
-	c := a.claims[parent]
+	c := a.requests[parent]
 	isAccepted := meta.IsStatusConditionTrue(a.Status[parent].Conditions, string(gatewayv1.RouteConditionAccepted))
-	return c.gateway, isAccepted && slices.ContainsFunc(c.places, func(p ListenerBinding) bool { return p.ID == listener })
+	return c.gateway, isAccepted && slices.ContainsFunc(c.bindings, func(p ListenerBinding) bool { return p.ID == listener })
 }
 
 // ListenerBinding is a listener together with the domains on which it serves a route. The list of domains can be empty.
@@ -50,8 +50,8 @@ type ListenerBinding struct {
 }
 
 // Encrypts reports whether connections to the backend are encrypted again after this TLS listener has terminated TLS.
-func (p ListenerBinding) Encrypts(b *backends.Backend) bool {
-	return p.Protocol == gatewayv1.TLSProtocolType && !p.Passthrough && b.HasTLSPolicy
+func (l ListenerBinding) Encrypts(b *backends.Backend) bool {
+	return l.Protocol == gatewayv1.TLSProtocolType && !l.Passthrough && b.HasTLSPolicy
 }
 
 // BackendUse records that a Gateway sends requests or connections to a backend.
@@ -94,14 +94,14 @@ type Input struct {
 
 // New adds the attachment step to the translator.
 func New(in Input) *Attachments {
-	claimants := memo.Each(in.Routes, func(_ objectindex.Ref, r *routes.Route) *routeCandidate {
+	candidates := memo.Each(in.Routes, func(_ objectindex.Ref, r *routes.Route) *routeCandidate {
 		return routeCandidateOf(in.Cluster, in.Gateways, r)
 	})
-	setbacks := findReducedRequests(claimants, in.Servers, in.Limits)
+	reduced := findReducedRequests(candidates, in.Servers, in.Limits)
 
 	a := &Attachments{}
-	a.Routes = memo.Each(claimants, func(name objectindex.Ref, c *routeCandidate) *Attachment {
-		return attach(c, setbacks.Get(name), in.Controller)
+	a.Routes = memo.Each(candidates, func(name objectindex.Ref, c *routeCandidate) *Attachment {
+		return attach(c, reduced.Get(name), in.Controller)
 	})
 	a.Uses = memo.Count(a.Routes, (*Attachment).uses)
 	a.accepted = memo.Count(a.Routes, (*Attachment).acceptingListeners)
@@ -118,20 +118,20 @@ func (a *Attachments) GatewaysReferringTo(object objectindex.Ref) []types.Namesp
 	return slices.Compact(slices.Clone(a.referrers.Get(object)))
 }
 
-func attach(c *routeCandidate, setbacks []reducedRequest, controller gatewayv1.GatewayController) *Attachment {
-	a := &Attachment{Route: c.route, claims: c.claims}
-	for i, claim := range c.claims {
-		if at := slices.IndexFunc(setbacks, func(s reducedRequest) bool { return s.position == i }); at >= 0 {
-			claim = setbacks[at].left
+func attach(c *routeCandidate, reduced []reducedRequest, controller gatewayv1.GatewayController) *Attachment {
+	a := &Attachment{Route: c.route, requests: c.requests}
+	for i, request := range c.requests {
+		if at := slices.IndexFunc(reduced, func(s reducedRequest) bool { return s.position == i }); at >= 0 {
+			request = reduced[at].remaining
 		}
-		a.Status = append(a.Status, gatewayv1.RouteParentStatus{ParentRef: *claim.ref, ControllerName: controller, Conditions: claim.conditions(c.route)})
-		if claim.refusal.Found() {
+		a.Status = append(a.Status, gatewayv1.RouteParentStatus{ParentRef: *request.ref, ControllerName: controller, Conditions: request.conditions(c.route)})
+		if request.rejection.Found() {
 			continue
 		}
-		if !slices.Contains(a.Gateways, claim.gateway) {
-			a.Gateways = append(a.Gateways, claim.gateway)
+		if !slices.Contains(a.Gateways, request.gateway) {
+			a.Gateways = append(a.Gateways, request.gateway)
 		}
-		for _, p := range claim.places {
+		for _, p := range request.bindings {
 			if !slices.ContainsFunc(a.Bindings, func(other ListenerBinding) bool { return other.ID == p.ID }) {
 				a.Bindings = append(a.Bindings, p)
 			}

@@ -25,20 +25,20 @@ const (
 const reasonOtherListener = "OtherListener"
 
 // conditions returns the conditions for the parentRef's entry in the route's status.
-func (c parentRequest) conditions(r *routes.Route) []metav1.Condition {
+func (pr parentRequest) conditions(r *routes.Route) []metav1.Condition {
 	const accepted = gatewayv1.RouteConditionAccepted
-	if c.isUnread {
-		return []metav1.Condition{report.False(accepted, c.refusal, r.Generation)}
+	if pr.isRejectedEarly {
+		return []metav1.Condition{report.False(accepted, pr.rejection, r.Generation)}
 	}
 	resolvedRefs := report.ResolvedRefs(r.Unresolved, r.Generation)
-	if refusal := cmp.Or(c.refusal, r.Invalid); refusal.Found() {
+	if refusal := cmp.Or(pr.rejection, r.Invalid); refusal.Found() {
 		return []metav1.Condition{report.False(accepted, refusal, r.Generation), resolvedRefs}
 	}
 	message := "The " + r.Kind + " is accepted"
-	if len(c.shared) > 0 {
-		message += ", but older routes receive the connections to these listeners: " + strings.Join(c.shared, ", ")
+	if len(pr.shared) > 0 {
+		message += ", but older routes receive the connections to these listeners: " + strings.Join(pr.shared, ", ")
 	}
-	if c.envoy && r.Envoy.HasSessions {
+	if pr.envoy && r.Envoy.HasSessions {
 		message += ". " + sessions.OnEnvoy
 	}
 	all := []metav1.Condition{report.True(accepted, report.New(gatewayv1.RouteReasonAccepted, message), r.Generation), resolvedRefs}
@@ -46,15 +46,15 @@ func (c parentRequest) conditions(r *routes.Route) []metav1.Condition {
 		all = append(all, report.True(gatewayv1.RouteConditionPartiallyInvalid, r.PartiallyInvalid, r.Generation))
 	}
 	ignored := slices.Clip(r.Ignored)
-	if c.envoy && r.Envoy.HasChoice {
+	if pr.envoy && r.Envoy.HasChoice {
 		ignored.Add(conditions.NoModelChoiceOnEnvoyNote)
 	}
 	all = append(all, ignored.Conditions(r.Generation)...)
-	if c.envoy && r.Choice.Fallback != "" {
+	if pr.envoy && r.Choice.Fallback != "" {
 		all = append(all, report.False(conditions.FallbackResolved, report.New(conditions.ReasonUnsupportedField, conditions.NoModelChoiceOnEnvoyNote), r.Generation))
 	}
 	isOutranked := func(p ListenerBinding) bool { return p.Table != "" && len(p.Domains) == 0 }
-	if r.IsOfModel && len(r.Rules) > 0 && slices.ContainsFunc(c.places, isOutranked) {
+	if r.IsOfModel && len(r.Rules) > 0 && slices.ContainsFunc(pr.bindings, isOutranked) {
 		all = append(all, report.True(conditions.Shadowed, report.New(reasonOtherListener,
 			"a listener with a more specific hostname receives all requests for this host; specify that listener in gatewayRef.sectionName, or use another host"), r.Generation))
 	}

@@ -17,15 +17,15 @@ import (
 
 // routeCandidate is a route that is waiting for allocation, with one parentRequest for each entry in its status.
 type routeCandidate struct {
-	route  *routes.Route
-	claims []parentRequest
+	route    *routes.Route
+	requests []parentRequest
 }
 
 // gateways yields each Gateway that the route requests, without duplicates.
 func (c *routeCandidate) gateways(yield func(types.NamespacedName) bool) {
-	for i := range c.claims {
-		gateway := c.claims[i].gateway
-		isFirst := !slices.ContainsFunc(c.claims[:i], func(other parentRequest) bool { return other.gateway == gateway })
+	for i := range c.requests {
+		gateway := c.requests[i].gateway
+		isFirst := !slices.ContainsFunc(c.requests[:i], func(other parentRequest) bool { return other.gateway == gateway })
 		if isFirst && gateway.Name != "" && !yield(gateway) {
 			return
 		}
@@ -42,22 +42,22 @@ type parentRequest struct {
 	envoy bool
 	// A request has either bindings or a rejection. isRejectedEarly is true if the request is rejected regardless of
 	// the route's rules, so that the status does not report on the rules.
-	places   []ListenerBinding
-	refusal  report.Problem
-	isUnread bool
+	bindings        []ListenerBinding
+	rejection       report.Problem
+	isRejectedEarly bool
 	// shared contains the quoted names of the listeners on which older routes receive some of this route's connections.
 	shared []string
 }
 
 // rejectedEarly returns a copy of the request that is rejected as a whole, without any conditions about the route's
 // rules.
-func (c parentRequest) unread(why report.Problem) parentRequest {
-	return parentRequest{ref: c.ref, refusal: why, isUnread: true}
+func (pr parentRequest) rejectedEarly(why report.Problem) parentRequest {
+	return parentRequest{ref: pr.ref, rejection: why, isRejectedEarly: true}
 }
 
-func (c parentRequest) refused(why report.Problem) parentRequest {
-	c.places, c.refusal = nil, why
-	return c
+func (pr parentRequest) rejected(why report.Problem) parentRequest {
+	pr.bindings, pr.rejection = nil, why
+	return pr
 }
 
 func routeCandidateOf(c *objectindex.Cluster, gateways *listeners.Gateways, r *routes.Route) *routeCandidate {
@@ -65,11 +65,11 @@ func routeCandidateOf(c *objectindex.Cluster, gateways *listeners.Gateways, r *r
 	for i := range r.ParentRefs {
 		ref := &r.ParentRefs[i]
 		if parent := gateways.Parent(listeners.ParentOf(ref, r.Namespace)); parent != nil {
-			result.claims = append(result.claims, parentRequestFor(c, parent, r, ref))
+			result.requests = append(result.requests, parentRequestFor(c, parent, r, ref))
 		}
 	}
 	if r.UsesDefaultGateways {
-		result.claims = append(result.claims, refusedDefaults(gateways.Defaults(), r)...)
+		result.requests = append(result.requests, rejectedDefaults(gateways.Defaults(), r)...)
 	}
 	return result
 }
@@ -77,20 +77,20 @@ func routeCandidateOf(c *objectindex.Cluster, gateways *listeners.Gateways, r *r
 func parentRequestFor(c *objectindex.Cluster, parent *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference) parentRequest {
 	result := parentRequest{ref: ref, gateway: parent.Gateway}
 	if r.TooLarge != "" {
-		return result.unread(report.New(ReasonLimitExceeded, r.TooLarge))
+		return result.rejectedEarly(report.New(ReasonLimitExceeded, r.TooLarge))
 	}
 	result.envoy = r.Envoy != routes.OnEnvoy{} && c.RunsEnvoy(parent.Gateway)
 	if result.envoy && r.Envoy.Refusal != "" {
-		return result.refused(report.New(gatewayv1.RouteReasonUnsupportedValue, r.Envoy.Refusal))
+		return result.rejected(report.New(gatewayv1.RouteReasonUnsupportedValue, r.Envoy.Refusal))
 	}
-	result.places, result.refusal = selectListeners(parent, r, ref, c.NamespaceLabels(r.Namespace))
+	result.bindings, result.rejection = selectListeners(parent, r, ref, c.NamespaceLabels(r.Namespace))
 	return result
 }
 
 // selectListeners returns the listeners that ref selects and that allow the route, or the reason why there are none. As
 // the specification requires, it does not matter whether a listener is accepted.
 func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference, namespaceLabels map[string]string) ([]ListenerBinding, report.Problem) {
-	var places []ListenerBinding
+	var bindings []ListenerBinding
 	// These record how close the listeners came to a match, which determines the reason for a rejection.
 	var isAllowed bool
 	var notAllowed string
@@ -104,12 +104,12 @@ func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.Parent
 		}
 		isAllowed = true
 		if domains, matches := l.Domains(r.Hostnames); matches {
-			places = append(places, ListenerBinding{l.AttachPoint, domains})
+			bindings = append(bindings, ListenerBinding{l.AttachPoint, domains})
 		}
 	}
 	switch {
-	case len(places) > 0:
-		return places, report.Problem{}
+	case len(bindings) > 0:
+		return bindings, report.Problem{}
 	case len(p.Listeners) == 0:
 		return nil, report.New(gatewayv1.RouteReasonNoMatchingParent, "The "+p.Kind+" is not accepted; see its conditions")
 	case isAllowed:
@@ -131,14 +131,14 @@ func describeListeners(p *listeners.Parent) string {
 
 // rejectedDefaults returns a rejected request for each of this controller's default Gateways that the route does not
 // name in parentRefs. Otherwise, a route without parentRefs would have no status.
-func refusedDefaults(defaults []types.NamespacedName, r *routes.Route) (claims []parentRequest) {
+func rejectedDefaults(defaults []types.NamespacedName, r *routes.Route) (requests []parentRequest) {
 	for _, name := range defaults {
 		isNamed := slices.ContainsFunc(r.ParentRefs, func(ref gatewayv1.ParentReference) bool {
 			return listeners.ParentOf(&ref, r.Namespace) == objectindex.Ref{Kind: objectindex.Gateway, NamespacedName: name}
 		})
 		if !isNamed {
-			claims = append(claims, parentRequest{ref: new(report.Gateway(name))}.unread(report.New(gatewayv1.RouteReasonUnsupportedValue, routes.NoDefaultGateways)))
+			requests = append(requests, parentRequest{ref: new(report.Gateway(name))}.rejectedEarly(report.New(gatewayv1.RouteReasonUnsupportedValue, routes.NoDefaultGateways)))
 		}
 	}
-	return claims
+	return requests
 }

@@ -82,17 +82,17 @@ func (b *Backends) modelPort(model objectindex.Ref, id ID, isOfRoute bool) Model
 func (b *Backends) scaleToZero(model objectindex.Ref) demand.Settings {
 	if model.Kind == objectindex.ModelServing {
 		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
-			return b.withTurn(modelbackends.ScaleToZero(ms), ms.Status.Turn, ms.Status.Conditions)
+			return b.withSwapState(modelbackends.ScaleToZero(ms), ms.Status.Turn, ms.Status.Conditions)
 		}
 	} else if v := b.cluster.VLLMServices.Get(model.NamespacedName); v != nil {
-		return b.withTurn(modelbackends.ScaleToZero(v), v.Status.Turn, v.Status.Conditions)
+		return b.withSwapState(modelbackends.ScaleToZero(v), v.Status.Turn, v.Status.Conditions)
 	}
 	return demand.Settings{}
 }
 
 // withSwapState adds the model swapping state to the settings of a model with yieldSeconds: the leader's swap decision,
 // and what the manager reports about the model's startup.
-func (b *Backends) withTurn(s demand.Settings, status *workloadv1alpha1.TurnStatus, conditions []metav1.Condition) demand.Settings {
+func (b *Backends) withSwapState(s demand.Settings, status *workloadv1alpha1.TurnStatus, conditions []metav1.Condition) demand.Settings {
 	if s.Yield == 0 {
 		return s
 	}

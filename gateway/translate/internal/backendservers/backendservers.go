@@ -49,27 +49,31 @@ type Finder struct {
 
 // New adds the step that finds the servers of backends to the translator.
 func New(c *objectindex.Cluster, all *backends.Backends) *Finder {
-	lineupOf := memo.Func(c.Graph, func(of backends.ModelPort) modelbackends.ServedRevisions { return lineup(c, of) })
-	ranksAt := memo.Func(c.Graph, func(of backends.ModelPort) ranks { return ranksOf(c, of, lineupOf(of)) })
-	standingAt := memo.Func(c.Graph, func(of backends.ModelPort) endpointState { return endpointStateOf(c, of, lineupOf(of), ranksAt(of)) })
+	servedRevisionsOf := memo.Func(c.Graph, func(of backends.ModelPort) modelbackends.ServedRevisions { return servedRevisions(c, of) })
+	ranksAt := memo.Func(c.Graph, func(of backends.ModelPort) ranks { return ranksOf(c, of, servedRevisionsOf(of)) })
+	stateAt := memo.Func(c.Graph, func(of backends.ModelPort) endpointState {
+		return endpointStateOf(c, of, servedRevisionsOf(of), ranksAt(of))
+	})
 	return &Finder{
 		Of: memo.Func(c.Graph, func(id backends.ID) *Servers {
 			b := all.Get(id)
 			if b == nil {
 				return &Servers{}
 			}
-			s := serversOf(c, b, lineupOf, ranksAt)
+			s := serversOf(c, b, servedRevisionsOf, ranksAt)
 			if b.OfModel.Model.IsModel() {
-				return s.withStanding(standingAt(b.OfModel))
+				return s.withEndpointState(stateAt(b.OfModel))
 			}
 			return s
 		}),
-		Checked: memo.Func(c.Graph, func(of backends.ModelPort) *balancing.Checked { return checked(c, of, lineupOf(of), ranksAt(of)) }),
-		Sizes:   memo.Func(c.Graph, func(of backends.ModelPort) *Sizes { return statedSizes(c, of, lineupOf(of), ranksAt(of)) }),
+		Checked: memo.Func(c.Graph, func(of backends.ModelPort) *balancing.Checked {
+			return checked(c, of, servedRevisionsOf(of), ranksAt(of))
+		}),
+		Sizes: memo.Func(c.Graph, func(of backends.ModelPort) *Sizes { return statedSizes(c, of, servedRevisionsOf(of), ranksAt(of)) }),
 	}
 }
 
-func serversOf(c *objectindex.Cluster, b *backends.Backend, lineupOf func(backends.ModelPort) modelbackends.ServedRevisions, ranksAt func(backends.ModelPort) ranks) *Servers {
+func serversOf(c *objectindex.Cluster, b *backends.Backend, servedRevisionsOf func(backends.ModelPort) modelbackends.ServedRevisions, ranksAt func(backends.ModelPort) ranks) *Servers {
 	s := &Servers{}
 	if b.Service != (objectindex.Ref{}) {
 		s.Addresses = serviceEndpoints(c.EndpointSlices.Get(b.Service), b)
@@ -77,7 +81,7 @@ func serversOf(c *objectindex.Cluster, b *backends.Backend, lineupOf func(backen
 		s.Addresses = podEndpoints(servingPods(c, b), b.PodPorts)
 	}
 	if b.OfModel.Model.IsModel() {
-		l, r := lineupOf(b.OfModel), ranksAt(b.OfModel)
+		l, r := servedRevisionsOf(b.OfModel), ranksAt(b.OfModel)
 		if l.Ports != nil {
 			s.Addresses = atOwnPorts(s.Addresses, c.PodsOfModel(b.OfModel.Model), l.Ports)
 		}

@@ -22,7 +22,7 @@ import (
 // checked returns the servers that a model's health checks must cover: those that have served and are still running. It
 // returns nil if there are none.
 func checked(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions, r ranks) *balancing.Checked {
-	hasServed := func(p furtherPort) bool { return p.isLost || p.isReady && !p.Draining }
+	hasServed := func(p extraPort) bool { return p.isLost || p.isReady && !p.Draining }
 	var all []balancing.Server
 	for _, s := range serversAmong(c, podsThatHaveServed(c, of.Model), of, l) {
 		all = append(all, r.servers(s.Server, hasServed)...)

@@ -33,14 +33,14 @@ type endpointState struct {
 }
 
 func endpointStateOf(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions, r ranks) (s endpointState) {
-	judged := judgedRevisions(c, of.Model)
-	shutsDown, hasLostWorker := troubledReplicas(c, of.Model)
+	analyzed := analyzedRevisions(c, of.Model)
+	shutsDown, hasLostWorker := disruptedReplicas(c, of.Model)
 	s.standby = standbyServers(c, of, l, r)
-	if len(judged)+len(shutsDown)+len(hasLostWorker) == 0 {
+	if len(analyzed)+len(shutsDown)+len(hasLostWorker) == 0 {
 		return s
 	}
-	versions, lost := balancing.Versions{Comparison: podreport.OpenComparison(judged)}, balancing.LostWorkers{}
-	entries, versionOf := entriesByAddress(c, of, l, r), versionsOfPods(judged)
+	versions, lost := balancing.Versions{Comparison: podreport.OpenComparison(analyzed)}, balancing.LostWorkers{}
+	entries, versionOf := entriesByAddress(c, of, l, r), versionsOfPods(analyzed)
 	for _, address := range slices.Sorted(maps.Keys(entries)) {
 		pod := entries[address]
 		version := versionOf(pod)
@@ -56,8 +56,8 @@ func endpointStateOf(c *objectindex.Cluster, of backends.ModelPort, l modelbacke
 			lost.Servers, s.lostWorkers = append(lost.Servers, address), &lost
 		}
 	}
-	if len(judged) > 0 {
-		versions.AllErrors, s.versions = judged[0].HoldRolloutOn == workloadv1alpha1.HoldOnAllErrors, &versions
+	if len(analyzed) > 0 {
+		versions.AllErrors, s.versions = analyzed[0].HoldRolloutOn == workloadv1alpha1.HoldOnAllErrors, &versions
 	}
 	return s
 }
@@ -77,7 +77,7 @@ func standbyServers(c *objectindex.Cluster, of backends.ModelPort, l modelbacken
 	return r.endpoints(all)
 }
 
-func judgedRevisions(c *objectindex.Cluster, model objectindex.Ref) []workloadv1alpha1.JudgedRevision {
+func analyzedRevisions(c *objectindex.Cluster, model objectindex.Ref) []workloadv1alpha1.JudgedRevision {
 	if model.Kind == objectindex.ModelServing {
 		if ms := c.ModelServings.Get(model.NamespacedName); ms != nil {
 			return ms.Status.JudgedRevisions
@@ -90,12 +90,12 @@ func judgedRevisions(c *objectindex.Cluster, model objectindex.Ref) []workloadv1
 
 // versionsOfPods returns a function that classifies a Pod as old, new or failed, based on the revisions that the
 // rollout analysis covers. A Pod that is itself blamed for failed requests also counts as failed.
-func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) balancing.Version {
+func versionsOfPods(analyzed []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) balancing.Version {
 	isOpen := func(j workloadv1alpha1.JudgedRevision) bool { return j.Failure == nil }
-	all, failed := podreport.PodsOf(judged...), podreport.PodsOf(slices.DeleteFunc(slices.Clone(judged), isOpen)...)
+	all, failed := podreport.PodsOf(analyzed...), podreport.PodsOf(slices.DeleteFunc(slices.Clone(analyzed), isOpen)...)
 	return func(pod *corev1.Pod) balancing.Version {
 		switch {
-		case failed.Include(pod.Labels), podreport.IsSuspect(judged, pod):
+		case failed.Include(pod.Labels), podreport.IsSuspect(analyzed, pod):
 			return balancing.FailedVersion
 		case all.Include(pod.Labels):
 			return balancing.NewVersion
@@ -106,7 +106,7 @@ func versionsOfPods(judged []workloadv1alpha1.JudgedRevision) func(*corev1.Pod) 
 
 // disruptedReplicas returns two sets of a model's role replicas: those with any Pod on a node that is shutting down,
 // and those with a worker Pod on an unreachable node.
-func troubledReplicas(c *objectindex.Cluster, model objectindex.Ref) (shutsDown, hasLostWorker map[string]bool) {
+func disruptedReplicas(c *objectindex.Cluster, model objectindex.Ref) (shutsDown, hasLostWorker map[string]bool) {
 	shutsDown, hasLostWorker = map[string]bool{}, map[string]bool{}
 	for _, pod := range c.PodsOfModel(model) {
 		switch trouble := c.NodeHealth.Get(pod.Spec.NodeName); {
@@ -131,7 +131,7 @@ func entriesByAddress(c *objectindex.Cluster, of backends.ModelPort, l modelback
 				continue
 			}
 			entries[first] = pod
-			for _, further := range r.further[first] {
+			for _, further := range r.extraPorts[first] {
 				entries[hostPort(further.Endpoint)] = pod
 			}
 		}
@@ -141,7 +141,7 @@ func entriesByAddress(c *objectindex.Cluster, of backends.ModelPort, l modelback
 
 // withEndpointState returns the Servers with the model's standby servers, stopping servers, rollout versions and lost
 // workers applied.
-func (s *Servers) withStanding(of endpointState) *Servers {
+func (s *Servers) withEndpointState(of endpointState) *Servers {
 	s = s.withStandby(of.standby).withDraining(of.ending)
 	s.Versions, s.LostWorkers = of.versions, of.lostWorkers
 	if of.versions == nil {

@@ -41,7 +41,7 @@ func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *bala
 					server.BootstrapPort, _ = engine.BootstrapPort(origins.Template(pod))
 				}
 			}
-			result.Servers = append(result.Servers, r.servers(server, func(p furtherPort) bool { return p.isReady })...)
+			result.Servers = append(result.Servers, r.servers(server, func(p extraPort) bool { return p.isReady })...)
 		}
 	}
 	// A prefill server without a decode partner is omitted. A model's first server releases the buffered requests, so

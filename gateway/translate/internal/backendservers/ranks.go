@@ -32,12 +32,12 @@ type ranks struct {
 	// all describes the ranks of every port, in the form that proxy Pods receive.
 	all *balancing.Ranks
 	// extraPorts contains each role replica's additional ports, keyed by the HOST:PORT of its entry Pod.
-	further map[string][]furtherPort
+	extraPorts map[string][]extraPort
 }
 
 // extraPort is an additional port on which a role replica accepts requests, either on its entry Pod or on a worker Pod.
 // An extra port on the entry Pod is always in the same state as that Pod's first port.
-type furtherPort struct {
+type extraPort struct {
 	// Endpoint is the port's address. It is Draining if the port is on a terminating worker Pod.
 	ir.Endpoint
 	// isReady is false if the port is on a worker Pod that is not ready. isLost is true if that worker was ready before
@@ -61,7 +61,7 @@ func ranksOf(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.Serv
 			workers[replicaOf(pod)] = append(workers[replicaOf(pod)], pod)
 		}
 	}
-	list := rankList{ports: map[string]balancing.PortRanks{}, further: map[string][]furtherPort{}, isTaken: map[string]bool{}}
+	list := rankList{ports: map[string]balancing.PortRanks{}, extraPorts: map[string][]extraPort{}, isTaken: map[string]bool{}}
 	portOf := entryPorts(c, of, l)
 	for _, pod := range pods {
 		if port := portOf(pod); port > 0 && !modelbackends.HasEnded(pod) {
@@ -71,7 +71,7 @@ func ranksOf(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.Serv
 	if len(list.ports) == 0 {
 		return ranks{}
 	}
-	return ranks{&balancing.Ranks{Ports: list.ports}, list.further}
+	return ranks{&balancing.Ranks{Ports: list.ports}, list.extraPorts}
 }
 
 // haveRanks reports whether any entry Pod has data-parallel ranks. It reads only one entry Pod per template, so the
@@ -133,9 +133,9 @@ func entryPorts(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.S
 // rankList collects the ports of role replicas. If two replicas have the same address, the replica that is added first
 // keeps it.
 type rankList struct {
-	ports   map[string]balancing.PortRanks
-	further map[string][]furtherPort
-	isTaken map[string]bool
+	ports      map[string]balancing.PortRanks
+	extraPorts map[string][]extraPort
+	isTaken    map[string]bool
 }
 
 // rankedPod is a Pod whose data-parallel ranks accept requests on consecutive ports, starting at port.
@@ -192,7 +192,7 @@ func (l rankList) addPod(pod rankedPod, first string, entry *corev1.Pod, engineN
 	if i < 0 {
 		return
 	}
-	p := furtherPort{Endpoint: ir.Endpoint{Address: pod.Status.PodIPs[i].IP}, isReady: true, size: engine.SizeOf(&pod.Spec)}
+	p := extraPort{Endpoint: ir.Endpoint{Address: pod.Status.PodIPs[i].IP}, isReady: true, size: engine.SizeOf(&pod.Spec)}
 	if pod.Pod != entry {
 		p.Draining, p.isReady, p.isLost = pod.DeletionTimestamp != nil, podReady(pod.Pod), podstate.HasLostReadiness(pod.Pod)
 	}
@@ -205,20 +205,20 @@ func (l rankList) addPod(pod rankedPod, first string, entry *corev1.Pod, engineN
 		l.isTaken[address] = true
 		l.ports[address] = balancing.PortRanks{Engine: engineName, Count: pod.ranks.PerPort(), First: pod.ranks.First + n, Replica: entry.Name}
 		if address != first {
-			l.further[first] = append(l.further[first], p)
+			l.extraPorts[first] = append(l.extraPorts[first], p)
 		}
 	}
 }
 
 // endpoints returns the endpoints of the given entry Pods, plus the ready extra ports of their role replicas.
 func (r ranks) endpoints(entries []ir.Endpoint) []ir.Endpoint {
-	if len(r.further) == 0 {
+	if len(r.extraPorts) == 0 {
 		return entries
 	}
 	all := endpoints{}
 	for _, entry := range entries {
 		all.add(entry.Address, entry.Port, entry.Draining)
-		for _, p := range r.further[hostPort(entry)] {
+		for _, p := range r.extraPorts[hostPort(entry)] {
 			if p.isReady {
 				all.add(p.Address, p.Port, entry.Draining || p.Draining)
 			}
@@ -229,9 +229,9 @@ func (r ranks) endpoints(entries []ir.Endpoint) []ir.Endpoint {
 
 // servers returns an entry Pod's server, plus a copy for each extra port of its role replica for which counts returns
 // true.
-func (r ranks) servers(entry balancing.Server, counts func(furtherPort) bool) []balancing.Server {
+func (r ranks) servers(entry balancing.Server, counts func(extraPort) bool) []balancing.Server {
 	all := []balancing.Server{entry}
-	for _, p := range r.further[entry.Address] {
+	for _, p := range r.extraPorts[entry.Address] {
 		if counts(p) {
 			server := entry
 			server.Address, server.Draining = hostPort(p.Endpoint), entry.Draining || p.Draining
@@ -243,14 +243,14 @@ func (r ranks) servers(entry balancing.Server, counts func(furtherPort) bool) []
 
 // names returns a copy of ofEntries in which each extra port serves the same model names as its entry Pod.
 func (r ranks) names(ofEntries *balancing.Names) *balancing.Names {
-	if ofEntries == nil || len(r.further) == 0 {
+	if ofEntries == nil || len(r.extraPorts) == 0 {
 		return ofEntries
 	}
 	revisions := slices.Clone(ofEntries.Revisions)
 	for i := range revisions {
 		all := slices.Clone(revisions[i].Servers)
 		for _, entry := range revisions[i].Servers {
-			for _, p := range r.further[entry] {
+			for _, p := range r.extraPorts[entry] {
 				all = append(all, hostPort(p.Endpoint))
 			}
 		}

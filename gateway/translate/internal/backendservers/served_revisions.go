@@ -17,7 +17,7 @@ import (
 
 // servedRevisions returns the port and model names that each of a model's Pods serves. It does not read EndpointSlices,
 // so a change to an EndpointSlice does not cause the Pods to be read again.
-func lineup(c *objectindex.Cluster, of backends.ModelPort) modelbackends.ServedRevisions {
+func servedRevisions(c *objectindex.Cluster, of backends.ModelPort) modelbackends.ServedRevisions {
 	name := of.Model.NamespacedName
 	if of.Model.Kind == objectindex.ModelServing {
 		if ms := c.ModelServings.Get(name); ms != nil {

@@ -37,7 +37,7 @@ func statedSizes(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.
 			continue
 		}
 		add(s.Address, s.Role, size)
-		for _, p := range r.further[s.Address] {
+		for _, p := range r.extraPorts[s.Address] {
 			if p.size.IsKnown() {
 				add(hostPort(p.Endpoint), s.Role, p.size)
 			}

@@ -85,22 +85,22 @@ type caches struct {
 	isolationOf func(chain) isolation
 }
 
-func newCaches(c *objectindex.Cluster, attachments *attachment.Attachments, passages *memo.Table[objectindex.Ref, *[]requestFlow]) *caches {
+func newCaches(c *objectindex.Cluster, attachments *attachment.Attachments, flows *memo.Table[objectindex.Ref, *[]requestFlow]) *caches {
 	all := &caches{cluster: c, attachments: attachments}
 	all.causesOf, all.isolationOf = memo.Func(c.Graph, all.findCauses), memo.Func(c.Graph, all.findIsolation)
 	byName := func(a, b objectindex.Ref) int {
 		return cmp.Or(strings.Compare(a.Kind, b.Kind), strings.Compare(a.Name, b.Name))
 	}
 	all.routesByName = memo.Group(attachments.Routes, byName, func(name objectindex.Ref, a *attachment.Attachment, put func(servedName, objectindex.Ref)) {
-		for _, place := range a.Bindings {
+		for _, binding := range a.Bindings {
 			for _, rule := range a.Route.Rules {
 				if model := routes.ModelOf(rule.Route); model != "" {
-					put(servedName{place.Gateway, name.Namespace, model}, name)
+					put(servedName{binding.Gateway, name.Namespace, model}, name)
 				}
 			}
 		}
 	})
-	all.gaps = memo.Group(memo.Each(passages, all.gapsOf), compareGaps, func(_ objectindex.Ref, found *[]isolationGapOfPolicy, put func(policyOnGateway, isolationGap)) {
+	all.gaps = memo.Group(memo.Each(flows, all.gapsOf), compareGaps, func(_ objectindex.Ref, found *[]isolationGapOfPolicy, put func(policyOnGateway, isolationGap)) {
 		for _, one := range *found {
 			put(one.policyOnGateway, one.isolationGap)
 		}
@@ -122,25 +122,25 @@ func (all *caches) findIsolation(c chain) (found isolation) {
 	return found
 }
 
-func (all *caches) gapsOf(route objectindex.Ref, passages *[]requestFlow) *[]isolationGapOfPolicy {
+func (all *caches) gapsOf(route objectindex.Ref, flows *[]requestFlow) *[]isolationGapOfPolicy {
 	var found []isolationGapOfPolicy
-	for _, way := range *passages {
-		required := all.isolationOf(way.chain)
-		if len(required.policies) == 0 || way.isClosed {
+	for _, flow := range *flows {
+		required := all.isolationOf(flow.chain)
+		if len(required.policies) == 0 || flow.isClosed {
 			continue
 		}
 		var gaps []isolationGap
-		if !required.authenticates && len(way.backends) > 0 {
+		if !required.authenticates && len(flow.backends) > 0 {
 			gaps = append(gaps, isolationGap{noAuthentication, route})
 		}
-		for _, object := range all.receivers(route, way) {
+		for _, object := range all.receivers(route, flow) {
 			for _, why := range all.causesOf(object) {
 				gaps = append(gaps, isolationGap{why, object})
 			}
 		}
 		for _, name := range required.policies {
 			for _, g := range gaps {
-				found = append(found, isolationGapOfPolicy{policyOnGateway{name, way.gateway}, g})
+				found = append(found, isolationGapOfPolicy{policyOnGateway{name, flow.gateway}, g})
 			}
 		}
 	}
@@ -152,11 +152,11 @@ func (all *caches) gapsOf(route objectindex.Ref, passages *[]requestFlow) *[]iso
 
 // receivers returns all objects that can receive the prompts of a request flow: its backends and mirrors, and those of
 // its fallback model.
-func (all *caches) receivers(route objectindex.Ref, way requestFlow) []objectindex.Ref {
-	ways := []requestFlow{way}
+func (all *caches) receivers(route objectindex.Ref, flow requestFlow) []objectindex.Ref {
+	flows := []requestFlow{flow}
 	if name := all.attachments.Routes.Get(route).Route.Choice.Fallback; name != "" {
 		var fallback requestFlow
-		for _, ref := range all.routesByName.Get(servedName{way.gateway, route.Namespace, name}) {
+		for _, ref := range all.routesByName.Get(servedName{flow.gateway, route.Namespace, name}) {
 			other := all.attachments.Routes.Get(ref).Route
 			for _, rule := range other.Rules {
 				if routes.ModelOf(rule.Route) == name {
@@ -164,10 +164,10 @@ func (all *caches) receivers(route objectindex.Ref, way requestFlow) []objectind
 				}
 			}
 		}
-		ways = append(ways, fallback)
+		flows = append(flows, fallback)
 	}
 	var objects []objectindex.Ref
-	for _, each := range ways {
+	for _, each := range flows {
 		objects = append(objects, each.mirrors...)
 		for _, b := range each.backends {
 			objects = append(objects, b.object)

@@ -20,12 +20,12 @@ import (
 type clients struct {
 	// chains lists the policy chains that each policy belongs to. Routes that fail closed are omitted, because the
 	// policy with the keys may be missing from their chain.
-	chains *memo.Table[objectindex.Ref, []chain]
-	finder func(objectindex.Ref) *tokenpolicycheck.Authenticator
+	chains        *memo.Table[objectindex.Ref, []chain]
+	authenticator func(objectindex.Ref) *tokenpolicycheck.Authenticator
 }
 
-func newClients(c *objectindex.Cluster, passages *memo.Table[objectindex.Ref, *[]requestFlow]) *clients {
-	distinct := memo.Count(passages, func(all *[]requestFlow, put func(chain)) {
+func newClients(c *objectindex.Cluster, flows *memo.Table[objectindex.Ref, *[]requestFlow]) *clients {
+	distinct := memo.Count(flows, func(all *[]requestFlow, put func(chain)) {
 		for _, p := range *all {
 			if !p.isClosed {
 				put(p.chain)
@@ -37,10 +37,10 @@ func newClients(c *objectindex.Cluster, passages *memo.Table[objectindex.Ref, *[
 			put(policy, one)
 		}
 	})
-	return &clients{chains, memo.Func(c.Graph, func(name objectindex.Ref) *tokenpolicycheck.Authenticator { return finderOf(c, name) })}
+	return &clients{chains, memo.Func(c.Graph, func(name objectindex.Ref) *tokenpolicycheck.Authenticator { return authenticatorOf(c, name) })}
 }
 
-func finderOf(c *objectindex.Cluster, name objectindex.Ref) *tokenpolicycheck.Authenticator {
+func authenticatorOf(c *objectindex.Cluster, name objectindex.Ref) *tokenpolicycheck.Authenticator {
 	p := tokenPolicy(c, name)
 	if p == nil {
 		return nil
@@ -55,32 +55,32 @@ func finderOf(c *objectindex.Cluster, name objectindex.Ref) *tokenpolicycheck.Au
 }
 
 // authenticatorsAbove returns, for each chain, the Authenticators of the policies that precede the named policy.
-func (c *clients) waysTo(name objectindex.Ref, chains []chain) (ways []tokenpolicycheck.AuthenticatorChain) {
+func (c *clients) authenticatorsAbove(name objectindex.Ref, chains []chain) (result []tokenpolicycheck.AuthenticatorChain) {
 	for _, one := range chains {
-		var way tokenpolicycheck.AuthenticatorChain
+		var authenticators tokenpolicycheck.AuthenticatorChain
 		all := one.policies()
 		for _, above := range all[:slices.Index(all, name)] {
-			if f := c.finder(above); f != nil {
-				way = append(way, f)
+			if f := c.authenticator(above); f != nil {
+				authenticators = append(authenticators, f)
 			}
 		}
-		ways = append(ways, way)
+		result = append(result, authenticators)
 	}
-	return ways
+	return result
 }
 
 // problem returns the client problem to report in a policy's ResolvedRefs condition, if any. A client name is valid if
 // it is known on any of the policy's Gateways.
 func (c *clients) problem(name objectindex.Ref, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) report.Problem {
-	if own := c.finder(name); own != nil {
+	if own := c.authenticator(name); own != nil {
 		here := slices.DeleteFunc(slices.Clone(c.chains.Get(name)), func(one chain) bool { return one.gateway != gateway })
-		return problemOf(conditions.ReasonNoCommonCredential, tokenpolicycheck.NoCommonCredential(own, c.waysTo(name, here)))
+		return problemOf(conditions.ReasonNoCommonCredential, tokenpolicycheck.NoCommonCredential(own, c.authenticatorsAbove(name, here)))
 	}
 	if len(p.Spec.Clients)+len(p.Spec.AllowedClients) == 0 || len(c.chains.Get(name)) == 0 {
 		return report.Problem{}
 	}
-	finders := tokenpolicycheck.NearestAuthenticators(c.waysTo(name, c.chains.Get(name)))
-	return problemOf(conditions.ReasonUnknownClient, tokenpolicycheck.UnknownClients(p, finders...))
+	authenticators := tokenpolicycheck.NearestAuthenticators(c.authenticatorsAbove(name, c.chains.Get(name)))
+	return problemOf(conditions.ReasonUnknownClient, tokenpolicycheck.UnknownClients(p, authenticators...))
 }
 
 // note returns a hint for a route's owner who lists a team in spec.clients, and may think that this blocks the
@@ -96,7 +96,7 @@ func (c *clients) note(name objectindex.Ref, p *gangwayv1alpha1.TokenPolicy) str
 	if len(p.Spec.Clients) == 0 || len(p.Spec.AllowedClients) > 0 || !admitsUnlisted || !slices.ContainsFunc(policies.TargetsOf(p), isRoute) {
 		return ""
 	}
-	if len(tokenpolicycheck.NearestAuthenticators(c.waysTo(name, c.chains.Get(name)))) == 0 {
+	if len(tokenpolicycheck.NearestAuthenticators(c.authenticatorsAbove(name, c.chains.Get(name)))) == 0 {
 		return ""
 	}
 	return "spec.clients does not block other clients; to make the route private, set allowedClients."

@@ -31,9 +31,9 @@ import (
 // New adds the cross-check step to the translator. The returned table contains each policy's status, extended with the
 // step's findings.
 func New(c *objectindex.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[objectindex.Ref, *[]gatewayv1.PolicyAncestorStatus] {
-	passages := newRequestFlows(c, attachments, all)
-	prices, clients := newPrices(c, passages), newClients(c, passages)
-	caches := newCaches(c, attachments, passages)
+	flows := newRequestFlows(c, attachments, all)
+	prices, clients := newPrices(c, flows), newClients(c, flows)
+	caches := newCaches(c, attachments, flows)
 	return memo.Each(all.Outcomes, func(name objectindex.Ref, o *targets.Outcome) *[]gatewayv1.PolicyAncestorStatus {
 		status := slices.Clone(o.Status)
 		p := tokenPolicy(c, name)

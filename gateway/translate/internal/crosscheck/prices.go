@@ -53,7 +53,7 @@ type billedBackend struct {
 	escapesBudget bool
 }
 
-func newPrices(c *objectindex.Cluster, passages *memo.Table[objectindex.Ref, *[]requestFlow]) *prices {
+func newPrices(c *objectindex.Cluster, flows *memo.Table[objectindex.Ref, *[]requestFlow]) *prices {
 	p := &prices{}
 	p.rules = memo.Each(c.Policies, func(_ objectindex.Ref, o metav1.Object) *spending.Rules {
 		if policy, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy {
@@ -61,7 +61,7 @@ func newPrices(c *objectindex.Cluster, passages *memo.Table[objectindex.Ref, *[]
 		}
 		return nil
 	})
-	charges := memo.Each(passages, p.chargesOf)
+	charges := memo.Each(flows, p.chargesOf)
 	p.withoutPrice = memo.Group(charges, strings.Compare, func(_ objectindex.Ref, all *[]billedBackend, put func(policyOnGateway, string)) {
 		for _, one := range *all {
 			if one.escapesBudget {
@@ -109,26 +109,26 @@ func modelNamed(c *objectindex.Cluster, object objectindex.Ref) metav1.Object {
 	return nil
 }
 
-func (p *prices) chargesOf(_ objectindex.Ref, passages *[]requestFlow) *[]billedBackend {
+func (p *prices) chargesOf(_ objectindex.Ref, flows *[]requestFlow) *[]billedBackend {
 	var found []billedBackend
-	for _, way := range *passages {
-		pricings := make([]spending.Pricing, len(way.backends))
-		for i, b := range way.backends {
+	for _, flow := range *flows {
+		pricings := make([]spending.Pricing, len(flow.backends))
+		for i, b := range flow.backends {
 			pricings[i].Model = b.id
 		}
-		for _, policy := range way.policies() {
+		for _, policy := range flow.policies() {
 			rules := p.rules.Get(policy)
 			if rules == nil {
 				continue
 			}
 			isInMoney := rules.HasBudget((*spending.Limit).IsInMoney)
-			for i, b := range way.backends {
+			for i, b := range flow.backends {
 				matched := slices.DeleteFunc(slices.Collect(spending.PriceNames(b.id)), func(name string) bool {
 					_, isListed := rules.Prices[name]
 					return !isListed
 				})
 				pricings[i].Pass(rules, false) // The price that a budget uses does not depend on which policy authenticates the client.
-				found = append(found, billedBackend{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !pricings[i].InBudget.IsListed})
+				found = append(found, billedBackend{policyOnGateway{policy, flow.gateway}, b, matched, isInMoney && b.isModel && !pricings[i].InBudget.IsListed})
 			}
 		}
 	}

@@ -78,9 +78,9 @@ func newRequestFlows(c *objectindex.Cluster, attachments *attachment.Attachments
 			return nil
 		}
 		var found []requestFlow
-		for _, place := range a.Bindings {
+		for _, binding := range a.Bindings {
 			for _, rule := range a.Route.Rules {
-				next := requestFlowOf(place.Gateway, all.ForRule(place.AttachPoint, a.Route.Ref, rule.Section))
+				next := requestFlowOf(binding.Gateway, all.ForRule(binding.AttachPoint, a.Route.Ref, rule.Section))
 				if next.names == "" {
 					continue
 				}
@@ -119,10 +119,10 @@ func requestFlowOf(gateway types.NamespacedName, on targets.OnRule) requestFlow 
 	return requestFlow{chain: chain{gateway, strings.Join(names, " ")}, isClosed: on.Failure != nil}
 }
 
-func (p *requestFlow) addBackends(route *routes.Route, rule routes.Rule) {
+func (f *requestFlow) addBackends(route *routes.Route, rule routes.Rule) {
 	for _, m := range rule.Mirrors {
 		if b := route.Backend(m.Backend); b != nil {
-			p.mirrors = append(p.mirrors, cmp.Or(b.OfModel.Model, b.ID.Ref))
+			f.mirrors = append(f.mirrors, cmp.Or(b.OfModel.Model, b.ID.Ref))
 		}
 	}
 	requested := routes.ModelOf(rule.Route)
@@ -135,8 +135,8 @@ func (p *requestFlow) addBackends(route *routes.Route, rule routes.Rule) {
 			id: spending.ModelOf(b.Name), object: cmp.Or(b.OfModel.Model, b.ID.Ref),
 			route: route.Name, requested: requested, isModel: b.Model || requested != "",
 		}
-		if !slices.Contains(p.backends, next) {
-			p.backends = append(p.backends, next)
+		if !slices.Contains(f.backends, next) {
+			f.backends = append(f.backends, next)
 		}
 	}
 }

@@ -61,10 +61,10 @@ func heaviestFirst(entries []entry) []entry {
 func interchangeable(entries []entry, positions []int) map[ir.Value][]int {
 	first, last := positions[0], positions[len(positions)-1]
 	alias := entries[first].exactName()
-	hasRival := slices.ContainsFunc(entries[first:last], func(e entry) bool {
+	hasCompetitor := slices.ContainsFunc(entries[first:last], func(e entry) bool {
 		return cmp.Or(e.exactName(), alias) == alias && !e.sharesAliasWith(entries[first])
 	})
-	if !hasRival {
+	if !hasCompetitor {
 		return map[ir.Value][]int{routes.AllPaths: positions}
 	}
 	groups := map[ir.Value][]int{}

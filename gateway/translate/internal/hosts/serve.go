@@ -22,22 +22,22 @@ type placement struct {
 
 func serve(a *attachment.Attachment, policies *targets.Policies) (placements []placement) {
 	r := a.Route
-	for _, place := range a.Bindings {
-		if len(place.Domains) == 0 {
+	for _, binding := range a.Bindings {
+		if len(binding.Domains) == 0 {
 			continue
 		}
 		entries := make([]entry, max(1, len(r.Rules)))
-		entries[0] = entry{source: r, listener: place.ID} // A route without rules still creates its hosts.
+		entries[0] = entry{source: r, listener: binding.ID} // A route without rules still creates its hosts.
 		var applying targets.OnRule
 		for i := range r.Rules {
 			rule := &r.Rules[i]
 			if i == 0 || rule.Section != r.Rules[i-1].Section {
-				applying = policies.ForRule(place.AttachPoint, r.Ref, rule.Section)
+				applying = policies.ForRule(binding.AttachPoint, r.Ref, rule.Section)
 			}
-			served := withRedirectPort(withPolicies(withEncryption(rule.Route, r, place), applying), place.AttachPoint)
-			entries[i] = entry{rule, r, place.ID, served}
+			served := withRedirectPort(withPolicies(withEncryption(rule.Route, r, binding), applying), binding.AttachPoint)
+			entries[i] = entry{rule, r, binding.ID, served}
 		}
-		placements = append(placements, placement{place.Table, place.Domains, entries})
+		placements = append(placements, placement{binding.Table, binding.Domains, entries})
 	}
 	return placements
 }
@@ -56,14 +56,14 @@ func withPolicies(rule *ir.Route, applying targets.OnRule) *ir.Route {
 	return &served
 }
 
-func withEncryption(rule *ir.Route, source *routes.Route, place attachment.ListenerBinding) *ir.Route {
-	if !slices.ContainsFunc(source.Backends, place.Encrypts) {
+func withEncryption(rule *ir.Route, source *routes.Route, binding attachment.ListenerBinding) *ir.Route {
+	if !slices.ContainsFunc(source.Backends, binding.Encrypts) {
 		return rule
 	}
 	served := *rule
 	served.Backends = slices.Clone(rule.Backends)
 	for i, weighted := range served.Backends {
-		if b := source.Backend(weighted.Backend); b != nil && place.Encrypts(b) {
+		if b := source.Backend(weighted.Backend); b != nil && binding.Encrypts(b) {
 			served.Backends[i].Backend = b.NameWithTLS()
 		}
 	}

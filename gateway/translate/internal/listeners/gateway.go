@@ -33,8 +33,8 @@ func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway
 	for _, s := range sets {
 		set := new(r.parent(objectindex.ListenerSet, s))
 		g.Sets = append(g.Sets, set)
-		if refusal := r.refusalOfSet(g, s.Namespace); refusal.Found() {
-			set.conditions = refusedSet(refusal, s.Generation)
+		if refusal := r.rejectionOfSet(g, s.Namespace); refusal.Found() {
+			set.conditions = rejectedSet(refusal, s.Generation)
 			continue
 		}
 		for _, spec := range s.Spec.Listeners {
@@ -62,7 +62,7 @@ func (r reader) parent(kind string, o metav1.Object) Parent {
 
 // rejectionOfSet returns why a Gateway does not accept ListenerSets from a namespace, if it does not. The namespace
 // rules are the same as for routes, except that no namespace is allowed by default.
-func (r reader) refusalOfSet(g *Gateway, namespace string) report.Problem {
+func (r reader) rejectionOfSet(g *Gateway, namespace string) report.Problem {
 	allowed := gatewayv1.RouteNamespaces{From: new(gatewayv1.NamespacesFromNone)}
 	if spec := r.gateway.Spec.AllowedListeners; spec != nil && spec.Namespaces != nil {
 		allowed = gatewayv1.RouteNamespaces{From: cmp.Or(spec.Namespaces.From, allowed.From), Selector: spec.Namespaces.Selector}
@@ -83,12 +83,12 @@ func markExcess(others int, listeners []*Listener, limit report.Limit) []*Listen
 	if !limit.IsExceededBy(others + len(listeners)) {
 		return listeners
 	}
-	room := max(0, int(limit)-others)
-	for _, l := range listeners[room:] {
+	available := max(0, int(limit)-others)
+	for _, l := range listeners[available:] {
 		l.unsupported = report.Newf(gatewayv1.ListenerEntryReasonTooManyListeners,
 			"The Gateway and older ListenerSets have %d listeners, and the limit is %d; use another Gateway", others, limit)
 	}
-	return listeners[:room]
+	return listeners[:available]
 }
 
 // SortSecrets sorts the secrets by name in place, and returns them without duplicate names.

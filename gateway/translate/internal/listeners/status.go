@@ -141,7 +141,7 @@ func (r reader) setConditions(s *Parent) []metav1.Condition {
 	var all []metav1.Condition
 	switch {
 	case !slices.ContainsFunc(s.Listeners, (*Listener).isServed):
-		all = refusedSet(invalid, s.Generation)
+		all = rejectedSet(invalid, s.Generation)
 	case list != "":
 		all = append(all, report.True(accepted, invalid, s.Generation))
 	default:
@@ -150,7 +150,7 @@ func (r reader) setConditions(s *Parent) []metav1.Condition {
 	return append(all, r.ignoredInListeners(s).Conditions(s.Generation)...)
 }
 
-func refusedSet(why report.Problem, generation int64) []metav1.Condition {
+func rejectedSet(why report.Problem, generation int64) []metav1.Condition {
 	return []metav1.Condition{
 		report.False(gatewayv1.ListenerSetConditionAccepted, why, generation), report.False(gatewayv1.ListenerSetConditionProgrammed, why, generation),
 	}

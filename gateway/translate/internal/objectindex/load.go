@@ -105,7 +105,7 @@ func parametersOf(o *Objects) map[parameter]string {
 	return all
 }
 
-func nodeTroublesOf(o *Objects) map[string]modelbackends.NodeHealth {
+func unhealthyNodesOf(o *Objects) map[string]modelbackends.NodeHealth {
 	all := map[string]modelbackends.NodeHealth{}
 	for _, node := range o.Nodes {
 		if trouble := modelbackends.NodeHealthOf(node); trouble != modelbackends.NodeIsHealthy {

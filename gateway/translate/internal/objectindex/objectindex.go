@@ -103,7 +103,7 @@ func New() *Cluster {
 	c.Plugins = fromMap(c, func(o *Objects) map[types.NamespacedName]*policies.Plugin { return o.Plugins })
 	c.KeySets = fromMap(c, func(o *Objects) map[string]policies.KeySet { return o.KeySets })
 	c.FrontendValidations = fromMap(c, frontendValidationsOf)
-	c.NodeHealth = fromMap(c, nodeTroublesOf)
+	c.NodeHealth = fromMap(c, unhealthyNodesOf)
 	c.parameters = fromMap(c, parametersOf)
 	c.autoscaled = fromMap(c, autoscaledOf)
 	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })

@@ -78,16 +78,16 @@ func Join(problems []Problem) Problem {
 type Ignored []Problem
 
 // Add records a formatted message, which should name the ignored field.
-func (f *Ignored) Add(format string, args ...any) {
-	*f = append(*f, Newf(conditions.ReasonUnsupportedField, format, args...))
+func (i *Ignored) Add(format string, args ...any) {
+	*i = append(*i, Newf(conditions.ReasonUnsupportedField, format, args...))
 }
 
 // Conditions returns a list with the IgnoredFields condition, or nil if no field is ignored.
-func (f Ignored) Conditions(generation int64) []metav1.Condition {
-	if len(f) == 0 {
+func (i Ignored) Conditions(generation int64) []metav1.Condition {
+	if len(i) == 0 {
 		return nil
 	}
-	return []metav1.Condition{True(conditions.IgnoredFields, Join(f), generation)}
+	return []metav1.Condition{True(conditions.IgnoredFields, Join(i), generation)}
 }
 
 // Gateway returns a reference to a Gateway, for use in another object's status.

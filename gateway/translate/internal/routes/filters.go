@@ -48,7 +48,7 @@ func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter
 			r.unresolved = append(r.unresolved, report.New(gatewayv1.RouteReasonInvalidKind,
 				path.Child("requestMirror", "backendRef").String()+": requests cannot be mirrored to an AIService; give it a weight in backendRefs"))
 		case f.RequestMirror != nil:
-			m := share(f.RequestMirror)
+			m := mirrorFraction(f.RequestMirror)
 			if b := r.backend(path.Child("requestMirror", "backendRef"), &f.RequestMirror.BackendRef); b != nil && m.Numerator > 0 {
 				m.Backend = b.Name
 				result.Mirrors = append(result.Mirrors, m)
@@ -71,7 +71,7 @@ func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter
 	return result
 }
 
-func share(m *gatewayv1.HTTPRequestMirrorFilter) ir.Mirror {
+func mirrorFraction(m *gatewayv1.HTTPRequestMirrorFilter) ir.Mirror {
 	if f := m.Fraction; f != nil {
 		return ir.Mirror{Numerator: f.Numerator, Denominator: ptr.Deref(f.Denominator, 100)}
 	}

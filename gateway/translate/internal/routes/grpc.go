@@ -66,9 +66,9 @@ func (r *reader) grpcPath(path *field.Path, m *gatewayv1.GRPCMethodMatch) ir.Val
 			r.checkRegex(path.Child(name), value)
 			return "(?:" + withoutAnchors(value) + ")"
 		}
-		faults := len(r.invalid)
+		invalidBefore := len(r.invalid)
 		joined := "/" + part("service", service) + "/" + part("method", method)
-		if len(r.invalid) == faults && r.envoy.Refusal == "" {
+		if len(r.invalid) == invalidBefore && r.envoy.Refusal == "" {
 			r.checkRegex(path, joined) // Two valid parts can be too large when combined, and an unterminated \Q quotes everything after it.
 		}
 		return ir.Value{Kind: ir.Regex, Value: joined}

@@ -24,7 +24,7 @@ var AllPaths = ir.Value{Kind: ir.Prefix, Value: "/"}
 
 // addRouteRules attaches routerules.Rules to each rule of an HTTPRoute. They tell the proxy which operator paths
 // clients may reach on model servers, and how to handle transfer parameters, aliases, traffic weights and the fallback.
-func (r *reader) addReach() {
+func (r *reader) addRouteRules() {
 	if r.route.Kind != objectindex.HTTPRoute {
 		return
 	}

@@ -59,7 +59,7 @@ func (r *reader) read() Content {
 			dropped = append(dropped, strconv.Itoa(i))
 		}
 	}
-	r.addReach()
+	r.addRouteRules()
 
 	content := Content{Rules: r.rules, Backends: r.usedBackends(), Unresolved: report.Join(r.unresolved), Ignored: r.ignored, Envoy: r.envoy}
 	if invalid := report.Join(r.invalid); len(dropped) == len(r.route.RuleNames) {
@@ -157,7 +157,7 @@ func (r *reader) action(path *field.Path, index int, rule *gatewayv1.HTTPRouteRu
 	}
 	result.Session = r.session(path, index, rule.SessionPersistence)
 	r.addBackends(&result, path, rule.BackendRefs)
-	getsRequests := func(b ir.WeightedBackend) bool { return b.Backend != "" && b.Weight > 0 || r.isReserve(b) }
+	getsRequests := func(b ir.WeightedBackend) bool { return b.Backend != "" && b.Weight > 0 || r.isFallback(b) }
 	if result.Status != 0 || result.Redirect == nil && !slices.ContainsFunc(result.Backends, getsRequests) {
 		return ir.Route{Status: r.statusInvalid()}
 	}
@@ -166,7 +166,7 @@ func (r *reader) action(path *field.Path, index int, rule *gatewayv1.HTTPRouteRu
 
 // addBackends adds a rule's backendRefs to its action. AIServices that serve only as fallbacks come last.
 func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gatewayv1.HTTPBackendRef) {
-	var reserves []ir.WeightedBackend
+	var fallbacks []ir.WeightedBackend
 	for i := range refs {
 		ref, path := &refs[i], rulePath.Child("backendRefs").Index(i)
 		own := r.filters(path, ref.Filters)
@@ -191,24 +191,24 @@ func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gate
 			action.Rewrite = cmp.Or(own.Rewrite, action.Rewrite)
 			action.Mirrors = append(action.Mirrors, own.Mirrors...)
 		}
-		if r.isReserve(target) {
-			reserves = append(reserves, target)
+		if r.isFallback(target) {
+			fallbacks = append(fallbacks, target)
 		} else if target.Weight > 0 || action.Session != nil {
 			// A backend with weight 0 still serves its existing sessions.
 			action.Backends = append(action.Backends, target)
 		}
 	}
-	for _, reserve := range reserves {
+	for _, fallback := range fallbacks {
 		// If no other backend has a weight, the first fallback gets the requests.
-		reserve.Weight = 1
+		fallback.Weight = 1
 		if slices.ContainsFunc(action.Backends, func(b ir.WeightedBackend) bool { return b.Weight > 0 }) {
-			reserve.Weight = 0
+			fallback.Weight = 0
 		}
-		action.Backends = append(action.Backends, reserve)
+		action.Backends = append(action.Backends, fallback)
 	}
 }
 
-func (r *reader) isReserve(target ir.WeightedBackend) bool {
+func (r *reader) isFallback(target ir.WeightedBackend) bool {
 	b := named(r.resolved, target.Backend)
 	return b != nil && b.IsFallback
 }

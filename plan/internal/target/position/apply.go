@@ -132,7 +132,7 @@ func (t *Table) addReplacements(allowed int) {
 	}
 	needed := t.neededReplacements()
 	for _, w := range needed[:min(allowed, len(needed))] {
-		t.await(t.freeOrdinal(), w.holder, w.departure)
+		t.await(t.freeOrdinal(), w.holder, w.disruption)
 	}
 }
 

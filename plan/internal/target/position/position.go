@@ -87,14 +87,14 @@ type Slot struct {
 }
 
 // IsPendingReplacement reports whether the unit is a replacement replica that waits to take over.
-func (p Slot) IsPendingReplacement() bool { return p.ReplacementFor.Node != "" }
+func (s Slot) IsPendingReplacement() bool { return s.ReplacementFor.Node != "" }
 
 // wait describes the original that a waiting replacement replica will take over from, and the node disruption that
 // affects it.
 type wait struct {
 	// holder is the ordinal of the original group or role replica.
-	holder    int
-	departure facts.NodeDisruption
+	holder     int
+	disruption facts.NodeDisruption
 }
 
 // Table maps the groups or role replicas in a pool to their positions. In a nil Table, each position equals the
@@ -149,11 +149,11 @@ func (t *Table) Of(ordinal int) Slot {
 	if t == nil {
 		return Slot{Position: ordinal}
 	}
-	place := Slot{Position: t.positionOf(ordinal), Extra: t.superseded[ordinal]}
+	slot := Slot{Position: t.positionOf(ordinal), Extra: t.superseded[ordinal]}
 	if t.isWaiting(ordinal) {
-		place.ReplacementFor, place.Extra = t.waiting[ordinal].departure, true
+		slot.ReplacementFor, slot.Extra = t.waiting[ordinal].disruption, true
 	}
-	return place
+	return slot
 }
 
 // IsSuperseded reports whether the group or role replica with the given ordinal is unwanted because another one has its

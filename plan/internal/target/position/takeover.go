@@ -24,15 +24,15 @@ func (t *Table) resolveReplacement(ordinal int) {
 		}
 		return
 	}
-	departure, takesOver := t.cluster.NodeDisruption(holder, record.Node), false
+	disruption, takesOver := t.cluster.NodeDisruption(holder, record.Node), false
 	if hasPods {
-		departure, takesOver = t.compare(replacement, t.units[holder], departure)
+		disruption, takesOver = t.compare(replacement, t.units[holder], disruption)
 	}
 	switch {
 	case takesOver:
 		t.holders[record.Position] = ordinal
-	case departure.Node != "":
-		t.await(ordinal, holder, departure)
+	case disruption.Node != "":
+		t.await(ordinal, holder, disruption)
 	}
 }
 
@@ -57,30 +57,30 @@ func (t *Table) hasSuccessor(replacement int) bool {
 	return false
 }
 
-func (t *Table) await(replacement, holder int, departure facts.NodeDisruption) {
-	t.records[replacement] = Record{Position: t.positionOf(holder), Node: departure.Node}
-	t.waiting[replacement] = wait{holder, departure}
+func (t *Table) await(replacement, holder int, disruption facts.NodeDisruption) {
+	t.records[replacement] = Record{Position: t.positionOf(holder), Node: disruption.Node}
+	t.waiting[replacement] = wait{holder, disruption}
 }
 
 // compare chooses between a replacement that has Pods and holder, the original in its position. It returns the node
 // disruption for which the replacement keeps waiting, or reports that the replacement takes over. A replacement that
 // neither waits nor takes over is deleted.
-func (t *Table) compare(replacement, holder *Unit, departure facts.NodeDisruption) (waitsFor facts.NodeDisruption, takesOver bool) {
-	hasLeft := departure.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
+func (t *Table) compare(replacement, holder *Unit, disruption facts.NodeDisruption) (waitsFor facts.NodeDisruption, takesOver bool) {
+	hasLeft := disruption.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
 	case t.cluster.LacksQuota(replacement.Ordinal):
 		// The original would give up its quota, and a waiting job could take it.
-		return departure, false
-	case departure.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
+		return disruption, false
+	case disruption.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
 		// The original's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
-		return departure, false
-	case t.isBetter(replacement, holder, hasLeft || departure.IsLost || departure.FailsToStart):
+		return disruption, false
+	case t.isBetter(replacement, holder, hasLeft || disruption.IsLost || disruption.FailsToStart):
 		return facts.NodeDisruption{}, true
 	case t.isOnDisruptedNode(replacement, holder):
 		return facts.NodeDisruption{}, false
-	case departure.Node != "":
+	case disruption.Node != "":
 		// An evicted Pod still occupies its GPUs, so a replacement that starts beside it counts toward maxSurge.
-		return departure, false
+		return disruption, false
 	default:
 		return t.compareAfterDisruption(replacement, holder, hasLeft)
 	}

@@ -237,7 +237,7 @@ func TestAFailingPeerDelaysAPodOnlyBriefly(t *testing.T) {
 		delay   time.Duration
 	}{
 		"it does not offer":   {func(old *pod, _ *memoryIndex) { old.exchange.handoff = nil }, notOffered, responseTimeout},
-		"it hangs":            {func(old *pod, x *memoryIndex) { x.onExport = func() { old.lost.Store(1 << 30) } }, incomplete, tries * responseTimeout},
+		"it hangs":            {func(old *pod, x *memoryIndex) { x.onExport = func() { old.lost.Store(1 << 30) } }, incomplete, maxAttempts * responseTimeout},
 		"a response is lost":  {func(old *pod, x *memoryIndex) { x.onExport = sync.OnceFunc(func() { old.lost.Store(1) }) }, complete, responseTimeout},
 		"a segment is broken": {func(_ *pod, x *memoryIndex) { x.segments[x.servers[1]][0] = nil }, incomplete, 0},
 		"it has too many segments": {

@@ -18,7 +18,7 @@ const (
 	// responseTimeout is how long a Pod waits for offers or for one response.
 	responseTimeout = time.Second
 	// maxAttempts is how many times a request is sent to one peer, because the relay can lose messages.
-	tries = 2
+	maxAttempts = 2
 	// handoffPeriod is how long a handoff can continue or begin after the Pod is Ready. In an upgrade, the control plane has just
 	// elected a new leader, and a new Pod can reach that leader before the old Pods have reconnected.
 	handoffPeriod = time.Minute
@@ -157,7 +157,7 @@ func (h *Handoff) copyFrom(ctx context.Context, peer uint64, t *transfer) (err e
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case failures == tries:
+		case failures == maxAttempts:
 			return errNoResponse
 		}
 		servers := t.left[:min(len(t.left), maxServers)]

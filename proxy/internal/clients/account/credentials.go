@@ -22,7 +22,7 @@ const (
 
 // credentialSources is the number of locations in which a request can carry a credential: the KeyHeaders, and the
 // WebSocket subprotocols.
-const places = len(KeyHeaders) + 1
+const credentialSources = len(KeyHeaders) + 1
 
 // Credentials holds the API keys and tokens that one request has sent to identify its sender. It must not be shared
 // between requests.
@@ -30,10 +30,10 @@ type Credentials struct {
 	isRead bool
 	// values holds the credential from each of the credentialSources, or "". hashes holds the tokenpolicy.Hash of each
 	// credential.
-	values, hashes [places]string
+	values, hashes [credentialSources]string
 	// verified is the last token that a policy has accepted.
-	verified string
-	signIn   oidc.Request
+	verified    string
+	oidcRequest oidc.Request
 	// keepsUser is true if a token's user must be recorded even under policies that do not track users. See KeepUserOf.
 	keepsUser bool
 	// header is the request's header. userHeaders caches the user name headers that policies have read from it.
@@ -63,7 +63,7 @@ func (c *Credentials) Read(h http.Header) {
 	}
 }
 
-func (c *Credentials) isEmpty() bool { return c.values == [places]string{} }
+func (c *Credentials) isEmpty() bool { return c.values == [credentialSources]string{} }
 
 // KeyProtocol returns the first WebSocket subprotocol that carries an API key, or "".
 func KeyProtocol(h http.Header) string {

@@ -25,7 +25,7 @@ func (i Identity) Label() string { return oidc.GroupOf(i.Client) }
 // to the client.
 type Refusal struct {
 	Code, Message string
-	insight       credentialMatch
+	match         credentialMatch
 }
 
 // credentialMatch ranks how much of a request's credentials a policy has recognized. It selects the most helpful of
@@ -48,9 +48,9 @@ func (r *Refusal) IsAboutUser() bool { return r.Code == codeInvalidUser }
 // credential's own rejects it as unknown, and only its own policy can explain, for example, that it has expired.
 func (r *Refusal) SaysMoreThan(other *Refusal) bool {
 	if other == nil {
-		return r.insight > knowsNothing
+		return r.match > knowsNothing
 	}
-	return r.insight > other.insight
+	return r.match > other.match
 }
 
 var (

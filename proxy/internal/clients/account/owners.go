@@ -20,8 +20,8 @@ func (o Owners) Add(namespace string, keys tokenpolicy.Keys) {
 
 // Foreign reports whether a key is defined by some policy, but is not defined in at least one of the given namespaces.
 // Such a key must not be forwarded to backends in those namespaces.
-func (o Owners) Foreign(hash string, namespaces []string) bool { return isBeyond(o[hash], namespaces) }
+func (o Owners) Foreign(hash string, namespaces []string) bool { return isForeign(o[hash], namespaces) }
 
-func isBeyond(owners, namespaces []string) bool {
+func isForeign(owners, namespaces []string) bool {
 	return len(owners) > 0 && slices.ContainsFunc(namespaces, func(n string) bool { return !slices.Contains(owners, n) })
 }

@@ -109,7 +109,7 @@ func (all *Policies) Configure(table *routing.Table) {
 	all.tokenOwners.Store(&tokenOwners)
 	all.owners.Store(&owners)
 	all.parsed.Store(&next)
-	all.Metrics.forget(last, next)
+	all.Metrics.removeStaleSeries(last, next)
 	all.Metrics.chargeback.setClients(next)
 }
 

@@ -22,7 +22,7 @@ func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refu
 		if !oidc.IsToken(value) {
 			continue
 		}
-		user, err := p.verifier.Verify(ctx, value, sent.hashes[i], &sent.signIn)
+		user, err := p.verifier.Verify(ctx, value, sent.hashes[i], &sent.oidcRequest)
 		if err == nil {
 			sent.verified = value
 			return user, nil
@@ -32,7 +32,7 @@ func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refu
 		}
 		// Keep the most helpful rejection. One of several tokens may be meant for another policy, and its error would
 		// mislead the client.
-		if refusal := refusalOfToken(err); refusal.SaysMoreThan(reason) {
+		if refusal := tokenRejection(err); refusal.SaysMoreThan(reason) {
 			reason = refusal
 		}
 	}
@@ -47,13 +47,13 @@ func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refu
 	return oidc.User{}, ofKey
 }
 
-func refusalOfToken(err error) *Refusal {
+func tokenRejection(err error) *Refusal {
 	refusal := &Refusal{"invalid_token", err.Error(), knowsCredential}
 	switch {
 	case errors.Is(err, oidc.ErrIssuer):
-		refusal.insight = knowsForm
+		refusal.match = knowsForm
 	case errors.Is(err, oidc.ErrAudience):
-		refusal.insight = knowsIssuer
+		refusal.match = knowsIssuer
 	}
 	return refusal
 }
@@ -86,7 +86,7 @@ type TokenOwners map[string][]*oidc.Verifier
 // Foreign reports whether a token is meant for some policy, but at least one of the given namespaces has no policy that
 // the token is meant for.
 func (o TokenOwners) Foreign(t *oidc.Token, namespaces []string) bool {
-	return isBeyond(o.Of(t), namespaces)
+	return isForeign(o.Of(t), namespaces)
 }
 
 // Of returns the namespaces that have a policy whose issuer and audience match the token. It does not verify the token.

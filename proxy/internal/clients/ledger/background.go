@@ -17,7 +17,7 @@ import (
 
 const (
 	// billRetention is how long Valkey keeps an unclaimed bill. OpenAI keeps a response for the same time.
-	keepTime = 30 * 24 * time.Hour
+	billRetention = 30 * 24 * time.Hour
 	// maxBackground limits the number of bills in memory, and the number of commands waiting for Valkey. A bill that
 	// does not fit remains an estimate.
 	maxBackground = 20_000
@@ -62,7 +62,7 @@ func (l *Ledger) Correct(id string, reported usage.Tokens) {
 		return
 	}
 	token := rand.Text()
-	var firstAnswer time.Time
+	var firstReply time.Time
 	claim := func(now time.Time) (bool, error) {
 		b, err := l.store.claimBill(key, token)
 		switch {
@@ -71,10 +71,10 @@ func (l *Ledger) Correct(id string, reported usage.Tokens) {
 		case b != nil:
 			l.correct(b, reported)
 			return true, nil
-		case firstAnswer.IsZero():
-			firstAnswer = now
+		case firstReply.IsZero():
+			firstReply = now
 		}
-		return now.Sub(firstAnswer) >= catchUpTime, nil
+		return now.Sub(firstReply) >= catchUpTime, nil
 	}
 	if !l.trySending(claim) {
 		l.background.addWaiting(claim)

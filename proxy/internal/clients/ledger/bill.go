@@ -74,7 +74,7 @@ func (l *Ledger) post(b *Bill, f figure, tokens usage.Tokens, less *usage.Tokens
 		c := &b.Budgets[i]
 		t := amount(c)
 		for _, per := range periods {
-			l.charge(budgetPage(c.Owner, per, b.Arrived).of(f), row{Client: c.Client}, t)
+			l.charge(budgetPage(c.Owner, per, b.Arrived).withFigure(f), row{Client: c.Client}, t)
 		}
 	}
 }
@@ -82,7 +82,7 @@ func (l *Ledger) post(b *Bill, f figure, tokens usage.Tokens, less *usage.Tokens
 // record adds t to figure f of the bill's usage, without affecting budgets. The caller holds the lock.
 func (l *Ledger) record(b *Bill, f figure, t spending.Totals) {
 	if t != (spending.Totals{}) {
-		l.charge(usagePage(b.Usage.Owner, b.Arrived).of(f), row{b.Usage.Client, b.Model}, t)
+		l.charge(usagePage(b.Usage.Owner, b.Arrived).withFigure(f), row{b.Usage.Client, b.Model}, t)
 	}
 }
 
@@ -97,7 +97,7 @@ func (l *Ledger) charge(p page, r row, t spending.Totals) {
 	if !p.forBudget && !p.end().After(l.namesSince) {
 		user = user.others() // A late correction must follow its estimate, which forgetOldNames has moved to spending.OtherUsers.
 	}
-	users := l.sheet(p.holding(user))
+	users := l.sheet(p.forClient(user))
 	if clients.entries[whole] == nil {
 		users.spend(user, t) // User rows break down their client's row, so a client without its own row gets no user rows.
 		return

@@ -31,7 +31,7 @@ func (c Client) isUnlisted() bool { return oidc.GroupOf(c.Name) != c.Name }
 // memoryLimit returns how much of the given memory may be in use before c is denied a new row. Unlisted clients and
 // named users get only seven eighths, because there can be very many of them. The remainder is reserved for the clients
 // in the configuration. A client's row for spending.OtherUsers is always granted.
-func (c Client) shareOf(memory int) int {
+func (c Client) memoryLimit(memory int) int {
 	if c.isUnlisted() || c.isNamedUser() {
 		return memory / 8 * 7
 	}

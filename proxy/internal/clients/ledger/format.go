@@ -125,14 +125,14 @@ func budgetPage(policy string, per spending.Period, at time.Time) page {
 }
 
 // withFigure returns the page for figure f with the same owner and period as p.
-func (p page) of(f figure) page {
+func (p page) withFigure(f figure) page {
 	p.figure = f
 	return p
 }
 
 // forClient returns the variant of p that holds the rows of c: the users' page if c has a user, and the clients' page
 // otherwise.
-func (p page) holding(c Client) page {
+func (p page) forClient(c Client) page {
 	p.ofUsers = c.User != ""
 	return p
 }
@@ -144,7 +144,7 @@ func (p page) end() time.Time { return p.per.End(time.Unix(p.start, 0)) }
 // expires returns the time after which the page is no longer needed and can be deleted.
 func (p page) expires() time.Time {
 	if p.forBudget {
-		return p.end().Add(2 * mendingTime)
+		return p.end().Add(2 * recoveryWindow)
 	}
 	return p.end().AddDate(0, 0, spending.RetentionDays)
 }

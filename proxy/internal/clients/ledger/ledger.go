@@ -118,7 +118,7 @@ var periods = [...]spending.Period{spending.Day, spending.Month}
 func (l *Ledger) Spent(at time.Time, policy string, per spending.Period, c Client) spending.Totals {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.spent(budgetPage(policy, per, at).holding(c), c)
+	return l.spent(budgetPage(policy, per, at).forClient(c), c)
 }
 
 // spent returns what c has been charged on budget page p, minus refunds. The caller holds the lock.
@@ -126,7 +126,7 @@ func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
 	if s := l.sheets[p]; s != nil {
 		sum = s.spent[c]
 	}
-	if s := l.sheets[p.of(refunded)]; s != nil {
+	if s := l.sheets[p.withFigure(refunded)]; s != nil {
 		sum = sum.Minus(s.spent[c])
 	}
 	return sum
@@ -161,12 +161,12 @@ func (l *Ledger) entry(s *sheet, r row) *entry {
 		return e
 	}
 	memory := l.memoryOf(s)
-	hasRoom := *memory < r.shareOf(l.maxMemory)
+	hasCapacity := *memory < r.memoryLimit(l.maxMemory)
 	switch {
-	case !hasRoom && r.isNamedUser():
+	case !hasCapacity && r.isNamedUser():
 		r.User = spending.OtherUsers
 		return l.entry(s, r)
-	case !hasRoom && !s.ofUsers && r.Name != otherClients:
+	case !hasCapacity && !s.ofUsers && r.Name != otherClients:
 		r.Name = otherClients
 		return l.entry(s, r)
 	}

@@ -45,13 +45,13 @@ func (l *Ledger) registerUsers(now time.Time) error {
 func (l *Ledger) register(month time.Time, users []registration, now time.Time) error {
 	fullClients := map[Client]bool{}
 	for part := range slices.Chunk(users, batchSize) {
-		hasRoom, err := l.store.register(rosterKey(month), part, l.maxUsers, max(rosterExpiry(month).Sub(now), time.Minute))
+		hasCapacity, err := l.store.register(rosterKey(month), part, l.maxUsers, max(rosterExpiry(month).Sub(now), time.Minute))
 		if err != nil {
 			return err
 		}
 		l.mu.Lock()
 		for i, user := range part {
-			if hasRoom[i] {
+			if hasCapacity[i] {
 				delete(l.roster(month).unregistered, user.Client)
 			} else {
 				fullClients[user.Whole()] = true

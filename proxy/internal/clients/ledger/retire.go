@@ -31,9 +31,9 @@ func (l *Ledger) dropOld(now time.Time) {
 	}
 	for _, s := range l.oldestFirst() {
 		isOfDroppedDay := !s.forBudget && !s.end().After(l.since) // A day's figures are only correct together, so drop all of them.
-		clientsLackRoom := !s.ofUsers && l.isShortOfMemory(s)
-		makesRoom := l.store == nil && now.After(s.end()) && (clientsLackRoom || isOfDroppedDay)
-		if !makesRoom && now.Before(s.expires()) {
+		clientsLackMemory := !s.ofUsers && l.isShortOfMemory(s)
+		freesMemory := l.store == nil && now.After(s.end()) && (clientsLackMemory || isOfDroppedDay)
+		if !freesMemory && now.Before(s.expires()) {
 			continue
 		}
 		l.remove(s)
@@ -66,7 +66,7 @@ func (l *Ledger) retireOld(now time.Time) error {
 	l.mu.Unlock()
 	for _, s := range sheets {
 		l.mu.Lock()
-		isOver, isShort := now.After(s.end().Add(mendingTime)), l.isShortOfMemory(s)
+		isOver, isShort := now.After(s.end().Add(recoveryWindow)), l.isShortOfMemory(s)
 		l.mu.Unlock()
 		if !isOver && !isShort {
 			continue
@@ -93,7 +93,7 @@ func (l *Ledger) retire(s *sheet, now time.Time) error {
 	if result == written {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		l.startAnew(s)
+		l.restartTotals(s)
 	}
 	return err
 }
@@ -122,9 +122,9 @@ func (l *Ledger) Close() {
 }
 
 func (l *Ledger) retireAll(now time.Time) error {
-	l.store.turn.Lock()
-	defer l.store.turn.Unlock()
-	l.distrust()
+	l.store.writeMu.Lock()
+	defer l.store.writeMu.Unlock()
+	l.requireRecheck()
 	if err := l.sendWaiting(now); err != nil {
 		return err
 	}

@@ -66,7 +66,7 @@ func (l *Ledger) CountsAs(at time.Time, user Client) Client {
 // countsAs implements CountsAs for a user whose name is already canonical. The caller holds the lock.
 func (l *Ledger) countsAs(r *roster, user Client) Client {
 	client := user.Whole()
-	if r.users[user] || !r.full[client] && r.counts[client] < l.maxUsers && r.memory < client.shareOf(maxRosterMemory) {
+	if r.users[user] || !r.full[client] && r.counts[client] < l.maxUsers && r.memory < client.memoryLimit(maxRosterMemory) {
 		return user
 	}
 	return user.others()
@@ -101,7 +101,7 @@ func (l *Ledger) roster(at time.Time) *roster {
 
 // unregisteredUsers returns the users whose rows in a sheet must not be sent yet, because Valkey has not registered
 // them. The caller holds the lock.
-func (l *Ledger) heldBack(s *sheet) map[Client]string {
+func (l *Ledger) unregisteredUsers(s *sheet) map[Client]string {
 	if !s.ofUsers {
 		return nil
 	}
@@ -110,7 +110,7 @@ func (l *Ledger) heldBack(s *sheet) map[Client]string {
 
 // rosterExpiry returns when a month's roster can be deleted. It leaves time to correct the month's last background
 // responses under the names that were charged.
-func rosterExpiry(month time.Time) time.Time { return spending.Month.End(month).Add(keepTime) }
+func rosterExpiry(month time.Time) time.Time { return spending.Month.End(month).Add(billRetention) }
 
 // moveToOthers merges the rows of the users for which moves returns true into spending.OtherUsers. The caller holds the
 // lock, and none of these rows may have been sent to Valkey.

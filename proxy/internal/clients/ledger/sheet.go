@@ -70,12 +70,12 @@ func (s *sheet) markUnsent(e *entry) {
 
 // takeUnsent marks up to n unsent entries as sent, and returns them with their previous sent values. The entries of the
 // users in unregistered stay unsent.
-func (s *sheet) takeUnsent(n int, heldBack map[Client]string) (taken []*entry, sentBefore []spending.Totals) {
+func (s *sheet) takeUnsent(n int, unregistered map[Client]string) (taken []*entry, sentBefore []spending.Totals) {
 	n = min(n, len(s.unsent))
 	first := s.unsent[:n]
 	s.unsent = s.unsent[n:]
 	for _, e := range first {
-		if _, isHeldBack := heldBack[e.canonical(s.claims)]; isHeldBack {
+		if _, isUnregistered := unregistered[e.canonical(s.claims)]; isUnregistered {
 			s.unsent = append(s.unsent, e)
 			continue
 		}
@@ -113,7 +113,7 @@ func (s *sheet) learn(r row, stored spending.Totals) {
 
 // restartTotals starts new running totals under a new writer ID, and keeps only the amounts that were never sent. The
 // amounts already sent can then no longer be resent if Valkey loses them.
-func (s *sheet) startAnew() {
+func (s *sheet) restartTotals() {
 	old := s.entries
 	s.entries, s.unsent = map[row]*entry{}, nil
 	s.writer, s.version, s.confirmed = newWriter(), 0, 0

@@ -118,7 +118,7 @@ func TestManySpellingsAreOneUser(t *testing.T) {
 	planes[0].bill(noon, member("bob"), "ai/chat")
 	planes[0].expect(t, byUser, fmt.Sprintf("team aaaaaaaa@x %d, team bob 1", requests))
 	planes[0].mustSync(t, noon)
-	s := planes[0].sheets[budgetPage(policy, spending.Month, noon).holding(member("bob"))]
+	s := planes[0].sheets[budgetPage(policy, spending.Month, noon).forClient(member("bob"))]
 	if user := member("aaaaaaaa@x"); s.spent[user] != times(requests) || len(s.variants[user].bySpelling) > len(planes)*maxSpellings {
 		t.Errorf("the budget has %+v under %d spellings", s.spent[user], len(s.variants[user].bySpelling))
 	}

@@ -37,7 +37,7 @@ func newSums(q spending.Query, claims spending.UserClaims) *sums {
 // stored in between does not appear as a request without a user.
 func (s *sums) pagesOf(day time.Time) (pages []page) {
 	for _, f := range figures {
-		p := usagePage(s.query.Gateway, day).of(f).holding(s.only)
+		p := usagePage(s.query.Gateway, day).withFigure(f).forClient(s.only)
 		pages = append(pages, p)
 		if s.query.ByClient && s.query.ByUser {
 			p.ofUsers = true

@@ -15,7 +15,7 @@ const (
 	checkInterval = 5 * time.Second
 	// recoveryWindow is how long a sheet is kept after its period ends, so that lost data can be resent. It is also how
 	// long Valkey remembers the totals of an inactive writer.
-	mendingTime = 24 * time.Hour
+	recoveryWindow = 24 * time.Hour
 	// batchSize is the maximum number of rows or users in one Valkey command. It keeps the ledger from delaying rate
 	// limit commands by more than a few milliseconds.
 	batchSize = 200
@@ -60,7 +60,7 @@ func (l *Ledger) budgetSheets(now time.Time) (sheets []*sheet) {
 				if budgetsOn(p, rules).Contain(func(b *spending.Limit) bool { return b.Per == per }) {
 					// Refunds are read first, so that a new proxy Pod does not reject a client because of an estimate
 					// that has been refunded.
-					sheets = append(sheets, l.sheet(p.of(refunded)), l.sheet(p))
+					sheets = append(sheets, l.sheet(p.withFigure(refunded)), l.sheet(p))
 				}
 			}
 		}
@@ -108,8 +108,8 @@ func (l *Ledger) sync(now time.Time) error {
 		l.dropOld(now)
 		return nil
 	}
-	l.store.turn.Lock()
-	defer l.store.turn.Unlock()
+	l.store.writeMu.Lock()
+	defer l.store.writeMu.Unlock()
 	l.dropOld(now)
 	err := l.exchange(now)
 	if reason := ratelimit.ReasonOf(err); reason == valkeyerror.OutOfMemory || reason == valkeyerror.ReadOnly {
@@ -124,7 +124,7 @@ func (l *Ledger) sync(now time.Time) error {
 		l.log.Info("The store takes usage again")
 	}
 	if err != nil {
-		l.distrust()
+		l.requireRecheck()
 	}
 	return err
 }
@@ -160,7 +160,7 @@ func (l *Ledger) exchange(now time.Time) error {
 
 // requireRecheck makes the next exchange check Valkey's settings and each sheet's version, because Valkey may come back
 // from a failure with data missing.
-func (l *Ledger) distrust() {
+func (l *Ledger) requireRecheck() {
 	l.store.inspected = time.Time{}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -181,7 +181,7 @@ func (l *Ledger) flush(s *sheet, now time.Time) error {
 		if needsCheck {
 			size = 0
 		}
-		result, err := l.write(s, size, now, mendingTime)
+		result, err := l.write(s, size, now, recoveryWindow)
 		if err != nil {
 			return err
 		}
@@ -201,7 +201,7 @@ func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Durati
 	l.mu.Lock()
 	s.version++
 	b := &batch{writer: s.writer, expected: s.confirmed, version: s.version, keepSums: max(s.expires().Sub(now), time.Minute), keepTotals: keepTotals}
-	entries, sentBefore := s.takeUnsent(size, l.heldBack(s))
+	entries, sentBefore := s.takeUnsent(size, l.unregisteredUsers(s))
 	for _, e := range entries {
 		b.add(e.row, e.sent)
 	}
@@ -228,7 +228,7 @@ func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Durati
 		for i, e := range entries {
 			e.sent = sentBefore[i]
 		}
-		l.startAnew(s)
+		l.restartTotals(s)
 	default:
 		for i, e := range entries {
 			s.learn(e.row, r.sums[i])
@@ -242,9 +242,9 @@ func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Durati
 }
 
 // restartTotals calls sheet.restartTotals, and updates the memory counter. The caller holds the lock.
-func (l *Ledger) startAnew(s *sheet) {
+func (l *Ledger) restartTotals(s *sheet) {
 	*l.memoryOf(s) -= s.size()
-	s.startAnew()
+	s.restartTotals()
 	*l.memoryOf(s) += s.size()
 }
 

@@ -152,7 +152,7 @@ func TestAFloodOfNamesIsBoundedAndTheClientIsExact(t *testing.T) {
 	}
 	for _, l := range planes {
 		const sheets, longestRow = 3, rowSize + len("team"+spending.OtherUsers)
-		spent := l.sheets[budgetPage(policy, spending.Month, noon).holding(member("0"))].spent
+		spent := l.sheets[budgetPage(policy, spending.Month, noon).forClient(member("0"))].spent
 		if len(l.roster(noon).users) != spending.MaxUsers || len(spent) > spending.MaxUsers+1 || l.clientMemory+l.userMemory > sheets*longestRow*spending.MaxUsers {
 			t.Errorf("a data plane has %d names, %d budgets and %d bytes", len(l.roster(noon).users), len(spent), l.clientMemory+l.userMemory)
 		}

@@ -51,7 +51,7 @@ const firstCursor = "0"
 type valkeyStore struct {
 	*ratelimit.Client
 	// writeMu serializes the ledger's sequences of writes to Valkey. It also guards inspected.
-	turn      sync.Mutex
+	writeMu   sync.Mutex
 	inspected time.Time
 
 	volatile, evicts atomic.Bool
@@ -71,14 +71,14 @@ func (b *batch) add(r row, total spending.Totals) {
 	b.rows = append(b.rows, r.field(), r.model, formatTotals(total))
 }
 
-type receipt struct {
+type writeReply struct {
 	result  string
 	version int64
 	// sums holds the new sum across all proxy Pods for each row that was written.
 	sums []spending.Totals
 }
 
-func (s *valkeyStore) write(key string, b *batch) (r receipt, _ error) {
+func (s *valkeyStore) write(key string, b *batch) (r writeReply, _ error) {
 	var reply []string
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
 		args := []any{key, key + ":" + b.writer, writerPrefix + b.writer, b.expected, b.version, int64(b.keepSums.Seconds()), int64(b.keepTotals.Seconds())}
@@ -109,7 +109,7 @@ func (s *valkeyStore) write(key string, b *batch) (r receipt, _ error) {
 func (s *valkeyStore) keepBill(key string, b *Bill) error {
 	text, _ := json.Marshal(b) // Marshal cannot fail on numbers, a time and strings.
 	return s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
-		_, err := keepScript.DoContext(ctx, conn, key, text, int64(keepTime.Seconds()), b.field())
+		_, err := keepScript.DoContext(ctx, conn, key, text, int64(billRetention.Seconds()), b.field())
 		return err
 	})
 }
@@ -119,7 +119,7 @@ func (s *valkeyStore) keepBill(key string, b *Bill) error {
 func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 	var text []byte
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
-		text, err = redis.Bytes(claimScript.DoContext(ctx, conn, key, token, int64(mendingTime.Seconds())))
+		text, err = redis.Bytes(claimScript.DoContext(ctx, conn, key, token, int64(recoveryWindow.Seconds())))
 		return err
 	})
 	b := &Bill{}
@@ -132,7 +132,7 @@ func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 
 // register adds users to a roster in Valkey. For each user, it reports whether the client is still below maxUsers
 // afterward. If so, the user is in the roster.
-func (s *valkeyStore) register(key string, users []registration, maxUsers int, keep time.Duration) (hasRoom []bool, _ error) {
+func (s *valkeyStore) register(key string, users []registration, maxUsers int, keep time.Duration) (hasCapacity []bool, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		args := []any{key, maxUsers, int64(keep.Seconds())}
 		for _, user := range users {
@@ -145,9 +145,9 @@ func (s *valkeyStore) register(key string, users []registration, maxUsers int, k
 		if len(reply) != len(users) {
 			return fmt.Errorf("the reply for %d users has %d parts", len(users), len(reply))
 		}
-		return redis.ScanSlice(reply, &hasRoom)
+		return redis.ScanSlice(reply, &hasCapacity)
 	})
-	return hasRoom, err
+	return hasCapacity, err
 }
 
 // scan returns about count fields of a hash, each followed by its value, and the next cursor. A scan can return the

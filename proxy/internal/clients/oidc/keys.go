@@ -19,7 +19,7 @@ const (
 	minFetchTime = 500 * time.Millisecond
 	// minRefreshInterval is the minimum time between two key refresh requests for an issuer, even if the control plane
 	// suggests a shorter one.
-	minPause = 250 * time.Millisecond
+	minRefreshInterval = 250 * time.Millisecond
 )
 
 // Shared is the state that all Verifiers in a proxy Pod share: the issuers' current keys, and the cache of verified
@@ -29,25 +29,25 @@ type Shared struct {
 	// immediately. It must be set before the first request.
 	Refresh func(ctx context.Context, keySetID string) (jwks.Answer, error)
 
-	memory   memory
+	cache    tokenCache
 	versions atomic.Uint64
 
 	mu sync.Mutex
 	// keySets holds the key sets of the active configuration, by ID.
 	keySets map[string]*keySet
 	// changed is closed and replaced when a keySet changes, to wake the requests that wait for a key.
-	news chan struct{}
+	changed chan struct{}
 }
 
 // keySet holds an issuer's signing keys, and the state of the single key refresh that all waiting requests share.
 type keySet struct {
-	keys     jwks.Set
-	isAsking bool
+	keys         jwks.Set
+	isRefreshing bool
 	// pending lists the key IDs that the last refresh announced, but that have not yet arrived in a configuration.
 	// nextRefresh is the earliest time at which another refresh is worthwhile.
-	coming       []string
-	nextQuestion time.Time
-	answers      int
+	pending     []string
+	nextRefresh time.Time
+	refreshes   int
 }
 
 // Configure records the keys of the active Verifiers, and wakes the requests that are waiting for a key.
@@ -64,19 +64,19 @@ func (s *Shared) Configure(verifiers []*Verifier) {
 			set.keys = i.keys
 			// A key that has arrived is no longer pending. Otherwise requests would wait for it again after it is
 			// removed.
-			set.coming = slices.DeleteFunc(set.coming, func(id string) bool { return slices.Contains(i.keys.IDs(), id) })
+			set.pending = slices.DeleteFunc(set.pending, func(id string) bool { return slices.Contains(i.keys.IDs(), id) })
 			next[i.KeySetID] = set
 		}
 	}
 	s.keySets = next
-	s.announce()
+	s.notifyWaiters()
 }
 
-func (s *Shared) announce() {
-	if s.news != nil {
-		close(s.news)
+func (s *Shared) notifyWaiters() {
+	if s.changed != nil {
+		close(s.changed)
 	}
-	s.news = make(chan struct{})
+	s.changed = make(chan struct{})
 }
 
 // awaitKey returns the keys with ID keyID as soon as a configuration contains them, and asks the control plane for a
@@ -90,48 +90,48 @@ func (s *Shared) awaitKey(ctx context.Context, keySetID, keyID string, deadline 
 	if set == nil {
 		return nil, errNoKeys
 	}
-	for answersBefore := set.answers; ; {
+	for refreshesBefore := set.refreshes; ; {
 		if keys := set.keys.For(keyID); len(keys) > 0 {
 			return keys, nil
 		}
-		var timeToAsk <-chan time.Time
-		isComing := slices.Contains(set.coming, keyID) || keyID == "" && len(set.coming) > 0
-		switch pause := time.Until(set.nextQuestion); {
+		var refreshTimer <-chan time.Time
+		isPending := slices.Contains(set.pending, keyID) || keyID == "" && len(set.pending) > 0
+		switch pause := time.Until(set.nextRefresh); {
 		case ctx.Err() != nil || s.Refresh == nil:
-			return nil, set.refusal()
-		case isComing || set.isAsking:
-		case set.answers > answersBefore || pause > time.Until(deadline)-minFetchTime:
-			return nil, set.refusal()
+			return nil, set.missingKeyError()
+		case isPending || set.isRefreshing:
+		case set.refreshes > refreshesBefore || pause > time.Until(deadline)-minFetchTime:
+			return nil, set.missingKeyError()
 		case pause > 0:
-			timeToAsk = time.After(pause)
+			refreshTimer = time.After(pause)
 		default:
-			set.isAsking = true
-			go s.ask(keySetID, set)
+			set.isRefreshing = true
+			go s.refreshKeys(keySetID, set)
 		}
-		news := s.news
+		changed := s.changed
 		s.mu.Unlock()
 		select {
-		case <-news:
-		case <-timeToAsk:
+		case <-changed:
+		case <-refreshTimer:
 		case <-ctx.Done():
 		}
 		s.mu.Lock()
 	}
 }
 
-func (s *Shared) ask(keySetID string, set *keySet) {
+func (s *Shared) refreshKeys(keySetID string, set *keySet) {
 	ctx, cancel := context.WithTimeout(context.Background(), maxWait)
 	defer cancel()
-	answer, _ := s.Refresh(ctx, keySetID) // Ignore the error. A control plane that is down delivers no keys, and the ADS client reports the outage.
+	response, _ := s.Refresh(ctx, keySetID) // Ignore the error. A control plane that is down delivers no keys, and the ADS client reports the outage.
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	set.isAsking, set.nextQuestion = false, time.Now().Add(max(answer.NextFetch, minPause))
-	set.coming = slices.DeleteFunc(answer.KeyIDs, func(id string) bool { return slices.Contains(set.keys.IDs(), id) })
-	set.answers++
-	s.announce()
+	set.isRefreshing, set.nextRefresh = false, time.Now().Add(max(response.NextFetch, minRefreshInterval))
+	set.pending = slices.DeleteFunc(response.KeyIDs, func(id string) bool { return slices.Contains(set.keys.IDs(), id) })
+	set.refreshes++
+	s.notifyWaiters()
 }
 
-func (set *keySet) refusal() error {
+func (set *keySet) missingKeyError() error {
 	if len(set.keys) == 0 {
 		return errNoKeys
 	}

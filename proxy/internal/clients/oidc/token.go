@@ -20,7 +20,7 @@ var (
 
 // rejectedTypes lists the JWT types that are signed with the same keys, and can have the same audience, but do not
 // identify their sender. All other types are accepted, because issuers label their tokens JWT, at+jwt, JOSE and more.
-var otherTypes = []string{"logout+jwt", "secevent+jwt"}
+var rejectedTypes = []string{"logout+jwt", "secevent+jwt"}
 
 // Token is a JWT that has not been verified.
 type Token struct {
@@ -48,7 +48,7 @@ func Parse(text string) (*Token, error) {
 		return nil, errMalformed
 	}
 	kind, _ := signed.Headers[0].ExtraHeaders[jose.HeaderType].(string)
-	if slices.Contains(otherTypes, strings.TrimPrefix(strings.ToLower(kind), "application/")) {
+	if slices.Contains(rejectedTypes, strings.TrimPrefix(strings.ToLower(kind), "application/")) {
 		return nil, errType
 	}
 	t.claims = sync.OnceValues(func() (all map[string]any, err error) {

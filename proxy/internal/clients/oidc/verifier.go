@@ -93,13 +93,13 @@ type sentToken struct {
 	err error
 	// rejections records, by KeySetID, why an issuer's keys did not verify the token. Without it, a forged token would
 	// cost one signature check for each model on the host.
-	refusals map[string]error
+	rejections map[string]error
 }
 
 func (r *Request) parse(text, hash string) *sentToken {
 	t := r.tokens[hash]
 	if t == nil {
-		t = &sentToken{refusals: map[string]error{}}
+		t = &sentToken{rejections: map[string]error{}}
 		t.Token, t.err = Parse(text)
 		if r.tokens == nil {
 			r.tokens = map[string]*sentToken{}
@@ -112,8 +112,8 @@ func (r *Request) parse(text, hash string) *sentToken {
 // Verify verifies the token in text, and returns its user. An error is suitable for showing to the token's sender. hash
 // is the tokenpolicy.Hash of the token.
 func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (User, error) {
-	name := entryName{v.version, hash}
-	if e, found := v.shared.memory.get(name); found {
+	name := cacheKey{v.version, hash}
+	if e, found := v.shared.cache.get(name); found {
 		return e.user, e.err
 	}
 	t := r.parse(text, hash)
@@ -125,7 +125,7 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 	if err != nil {
 		return User{}, err
 	}
-	if err := cmp.Or(t.checkTimes(), t.refusals[i.KeySetID]); err != nil {
+	if err := cmp.Or(t.checkTimes(), t.rejections[i.KeySetID]); err != nil {
 		return User{}, err
 	}
 	keys := i.keys.For(t.keyID())
@@ -138,7 +138,7 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 		err = errSignature
 	}
 	if err != nil {
-		t.refusals[i.KeySetID] = err
+		t.rejections[i.KeySetID] = err
 		return User{}, err
 	}
 	// Only tokens that an issuer has signed are cached, so unauthenticated callers cannot fill the cache. A token whose
@@ -146,7 +146,7 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 	// when the key is removed.
 	user, err := i.userOf(t.Token)
 	if isOwnKey {
-		v.shared.memory.put(name, entry{user, err, t.registered.Expiry.Time().Add(clockSkew)})
+		v.shared.cache.put(name, entry{user, err, t.registered.Expiry.Time().Add(clockSkew)})
 	}
 	return user, err
 }

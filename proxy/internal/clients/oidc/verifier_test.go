@@ -247,11 +247,11 @@ func TestARememberedTokenEnds(t *testing.T) {
 }
 
 func TestTheMemoryIsBoundedAndKeepsWhatIsUsed(t *testing.T) {
-	var m memory
-	valid, used := entry{validUntil: time.Now().Add(time.Hour)}, entryName{hash: "used"}
+	var m tokenCache
+	valid, used := entry{validUntil: time.Now().Add(time.Hour)}, cacheKey{hash: "used"}
 	m.put(used, valid)
 	for i := range 100_000 {
-		m.put(entryName{hash: fmt.Sprint(i)}, valid)
+		m.put(cacheKey{hash: fmt.Sprint(i)}, valid)
 		if i%1000 != 0 {
 			continue
 		}

@@ -22,10 +22,10 @@ type backlog struct {
 	limits Limits
 	// unconfirmed lists the commands that got no reply. A paused Valkey server can still execute them after they have
 	// timed out.
-	unanswered []*noResponseError
+	unconfirmed []*noResponseError
 }
 
-func (b *backlog) empty() bool { return b.owed == buckets{} && len(b.unanswered) == 0 }
+func (b *backlog) empty() bool { return b.owed == buckets{} && len(b.unconfirmed) == 0 }
 
 func (b *buckets) add(other buckets, factor float64) {
 	for i := range b {
@@ -35,7 +35,7 @@ func (b *buckets) add(other buckets, factor float64) {
 
 // addToBacklog records a change that was applied only locally. d is the change's command if that was sent but got no
 // reply, and nil otherwise. The caller holds the lock.
-func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *noResponseError) {
+func (l *Limiter) addToBacklog(c *counter, limits Limits, made buckets, d *noResponseError) {
 	b := &c.backlog
 	b.owed.add(made, 1)
 	for i, rate := range limits.Rates {
@@ -44,10 +44,10 @@ func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *noResponseErro
 		}
 	}
 	if d != nil {
-		b.unanswered = append(b.unanswered, d)
+		b.unconfirmed = append(b.unconfirmed, d)
 		c.keepUntil(time.Now().Add(d.add.lifetime(limits)))
 	}
-	l.behind = true
+	l.hasBacklog = true
 }
 
 // catchUp sends a counter's backlog to Valkey, and reports whether all of it was delivered.
@@ -61,8 +61,8 @@ func (l *Limiter) catchUp(k Key) bool {
 		d, owed, limits := l.nextStep(c)
 		switch {
 		case d != nil:
-			answered := l.resolve(c, d)
-			if !answered {
+			resolved := l.resolve(c, d)
+			if !resolved {
 				return false
 			}
 		case owed == buckets{}:
@@ -70,7 +70,7 @@ func (l *Limiter) catchUp(k Key) bool {
 		default:
 			if _, _, err := l.store.apply(k, limits, change{add: owed}); err != nil {
 				l.mu.Lock()
-				l.owe(c, limits, owed, unansweredOf(err))
+				l.addToBacklog(c, limits, owed, asNoResponse(err))
 				l.mu.Unlock()
 				return false
 			}
@@ -85,8 +85,8 @@ func (l *Limiter) nextStep(c *counter) (d *noResponseError, owed buckets, limits
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	b := &c.backlog
-	if len(b.unanswered) > 0 {
-		return b.unanswered[0], owed, limits
+	if len(b.unconfirmed) > 0 {
+		return b.unconfirmed[0], owed, limits
 	}
 	owed, b.owed = b.owed, buckets{}
 	left := c.buckets
@@ -106,7 +106,7 @@ func (l *Limiter) resolve(c *counter, d *noResponseError) bool {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	c.backlog.unanswered = c.backlog.unanswered[1:]
+	c.backlog.unconfirmed = c.backlog.unconfirmed[1:]
 	if executed {
 		c.backlog.owed.add(d.add, -1)
 	}
@@ -115,23 +115,23 @@ func (l *Limiter) resolve(c *counter, d *noResponseError) bool {
 
 // catchUpAll sends the backlogs of all counters to Valkey, because a client's next request can go to another proxy Pod.
 func (l *Limiter) catchUpAll(ctx context.Context) {
-	for _, k := range l.takeBehind() {
+	for _, k := range l.takeBacklogKeys() {
 		sent := ctx.Err() == nil && l.catchUp(k)
 		if !sent {
 			l.mu.Lock()
-			l.behind = true
+			l.hasBacklog = true
 			l.mu.Unlock()
 			return
 		}
 	}
 }
 
-func (l *Limiter) takeBehind() []Key {
+func (l *Limiter) takeBacklogKeys() []Key {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !l.behind {
+	if !l.hasBacklog {
 		return nil
 	}
-	l.behind = false
+	l.hasBacklog = false
 	return slices.DeleteFunc(slices.Collect(maps.Keys(l.counters)), func(k Key) bool { return l.counters[k].backlog.empty() })
 }

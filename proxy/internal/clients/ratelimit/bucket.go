@@ -137,8 +137,8 @@ func (b *buckets) decision(r Request, added bool) Decision {
 	for i := range limitCount {
 		excess, debt := b[i].used+1-l.capacity(i), b[i].settled+1-l.capacity(i)
 		usedUp := debt > 0
-		hasRoom := l.Rates[i] == 0 || excess <= 0 || added && r.takes(i)
-		if hasRoom || !r.isStoppedBy(i, usedUp) {
+		hasCapacity := l.Rates[i] == 0 || excess <= 0 || added && r.takes(i)
+		if hasCapacity || !r.isStoppedBy(i, usedUp) {
 			continue
 		}
 		earliest := l.drainTime(i, debt)

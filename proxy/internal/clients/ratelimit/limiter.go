@@ -58,11 +58,11 @@ type Limiter struct {
 	// continues locally if Valkey fails.
 	counters map[Key]*counter
 	// parts maps each owner to its number of counters.
-	parts map[string]int
-	swept time.Time
-	lines map[Key]*waitQueue
+	parts  map[string]int
+	swept  time.Time
+	queues map[Key]*waitQueue
 	// hasBacklog is true if some counter may have changes that Valkey has missed.
-	behind bool
+	hasBacklog bool
 }
 
 type counter struct {
@@ -79,7 +79,7 @@ func (c *counter) keepUntil(t time.Time) {
 
 // NewLimiter returns a Limiter that shares its counters through store. If store is nil, the counters are local.
 func NewLimiter(store *ValkeyStore) *Limiter {
-	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, lines: map[Key]*waitQueue{}}
+	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, queues: map[Key]*waitQueue{}}
 	if store != nil {
 		store.repeat(func(ctx context.Context) {
 			if store.Up() {
@@ -132,8 +132,8 @@ func (r Request) isStoppedBy(i Limit, usedUp bool) bool {
 // ahead in the queue is waiting for that limit.
 func (l *Limiter) Reserve(r Request) (*Reservation, Decision) {
 	r.Key = l.bounded(r.Key)
-	if refusal, found := l.refusalAhead(r); found {
-		return nil, refusal
+	if rejection, found := l.rejectionAhead(r); found {
+		return nil, rejection
 	}
 	res := l.newReservation(r)
 	c := res.open(r)

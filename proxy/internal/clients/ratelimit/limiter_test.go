@@ -145,7 +145,7 @@ func TestQueue(t *testing.T) {
 		}
 		wg.Wait()
 		want := []string{"true 0s", "true 1s", "false 500ms", "true 2s", "true 3s", "false 3s", "false 0s"}
-		if !slices.Equal(got, want) || len(l.lines) > 0 || l.waiting.Load() > 0 {
+		if !slices.Equal(got, want) || len(l.queues) > 0 || l.waiting.Load() > 0 {
 			t.Errorf("got %q, want %q; %d still wait", got, want, l.waiting.Load())
 		}
 	})

@@ -6,10 +6,10 @@ import (
 
 // Reservation is the rate limit capacity that an open request has reserved. It must be ended with Settle or Cancel.
 type Reservation struct {
-	limiter *Limiter
-	key     Key
-	limits  Limits
-	held    [limitCount]float64
+	limiter  *Limiter
+	key      Key
+	limits   Limits
+	reserved [limitCount]float64
 	// counted is true if the request has been counted against the requests-per-minute limit.
 	counted bool
 }
@@ -17,7 +17,7 @@ type Reservation struct {
 // open records the initial reservation for a request, and returns the change to apply to the counter.
 func (r *Reservation) open(wanted Request) (c change) {
 	if wanted.Step != Arrival {
-		c = r.hold(wanted.Tokens)
+		c = r.setEstimate(wanted.Tokens)
 	}
 	if wanted.Step != Start && r.limits.Rates[RequestsPerMinute] > 0 {
 		c.add[RequestsPerMinute], r.counted = bucket{1, 1}, true
@@ -26,11 +26,11 @@ func (r *Reservation) open(wanted Request) (c change) {
 }
 
 // Raise replaces the token estimate after it has turned out to be too low.
-func (r *Reservation) Raise(tokens int64) { r.correct(r.hold(tokens)) }
+func (r *Reservation) Raise(tokens int64) { r.correct(r.setEstimate(tokens)) }
 
 // Settle ends the reservation, and replaces its estimate with the tokens that the request actually used.
 func (r *Reservation) Settle(tokens int64) {
-	c := r.hold(0)
+	c := r.setEstimate(0)
 	for i := TokensPerMinute; i < limitCount; i++ {
 		if r.limits.Rates[i] > 0 {
 			c.add[i] = bucket{c.add[i].used + float64(tokens), float64(tokens)}
@@ -43,7 +43,7 @@ func (r *Reservation) Settle(tokens int64) {
 // Cancel releases the whole reservation, including the request count. It is used when another limit rejects the
 // request.
 func (r *Reservation) Cancel() {
-	c := r.hold(0)
+	c := r.setEstimate(0)
 	if r.counted {
 		c.add[RequestsPerMinute] = bucket{-1, -1}
 	}
@@ -52,11 +52,11 @@ func (r *Reservation) Cancel() {
 
 // setEstimate records a new token estimate, and returns the change to apply to the counter. A crashed process never
 // releases its estimates, so the estimate is capped at the amount that blocks an empty bucket for one period.
-func (r *Reservation) hold(tokens int64) (c change) {
+func (r *Reservation) setEstimate(tokens int64) (c change) {
 	for i := TokensPerMinute; i < limitCount; i++ {
 		if rate := float64(r.limits.Rates[i]); rate > 0 {
 			amount := min(float64(tokens), r.limits.capacity(i)+rate)
-			c.add[i].used, r.held[i] = amount-r.held[i], amount
+			c.add[i].used, r.reserved[i] = amount-r.reserved[i], amount
 		}
 	}
 	return c
@@ -87,7 +87,7 @@ func (r *Reservation) apply(c change) (state buckets, ok bool) {
 		if !ok {
 			c = change{}
 		}
-		l.owe(local, r.limits, c.add, unansweredOf(err))
+		l.addToBacklog(local, r.limits, c.add, asNoResponse(err))
 	}
 	local.changed = now
 	// Only ever extend the expiry, because a request that began before the limits changed may not know all current

@@ -32,16 +32,16 @@ func (r Rank) compare(other Rank) int {
 // guards it. Only the first request checks the counter, so that the load on Valkey does not grow with the queue.
 type waitQueue struct {
 	// waiters is sorted by Rank.
-	places []*Waiter
+	waiters []*Waiter
 	// rejection is the latest Decision in which the first request found no capacity.
-	refusal Decision
+	rejection Decision
 }
 
 // Waiter is a request's position in a counter's wait queue. It does not reserve any capacity.
 type Waiter struct {
 	limiter *Limiter
 	request Request
-	line    *waitQueue
+	queue   *waitQueue
 	// changed signals that the request should check the queue and the counter again.
 	changed chan struct{}
 	// left is true once the request has been removed from the queue. The Limiter's lock guards it.
@@ -50,21 +50,21 @@ type Waiter struct {
 
 // Join adds a request that Reserve has rejected to its counter's wait queue. If more than maxLength requests would then
 // be waiting, the last by Rank is removed. Join returns nil if that is the new request.
-func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Waiter {
+func (l *Limiter) Join(r Request, rejection Decision, maxLength int) *Waiter {
 	r.Key = l.bounded(r.Key)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	waiting := l.lines[r.Key]
+	waiting := l.queues[r.Key]
 	if waiting == nil {
-		waiting = &waitQueue{refusal: refusal}
-		l.lines[r.Key] = waiting
+		waiting = &waitQueue{rejection: rejection}
+		l.queues[r.Key] = waiting
 	}
-	p := &Waiter{limiter: l, request: r, line: waiting, changed: make(chan struct{}, 1)}
-	index, _ := slices.BinarySearchFunc(waiting.places, r.Rank, func(other *Waiter, rank Rank) int { return other.request.Rank.compare(rank) })
-	waiting.places = slices.Insert(waiting.places, index, p)
+	p := &Waiter{limiter: l, request: r, queue: waiting, changed: make(chan struct{}, 1)}
+	index, _ := slices.BinarySearchFunc(waiting.waiters, r.Rank, func(other *Waiter, rank Rank) int { return other.request.Rank.compare(rank) })
+	waiting.waiters = slices.Insert(waiting.waiters, index, p)
 	l.waiting.Add(1)
-	if len(waiting.places) > maxLength {
-		waiting.places[len(waiting.places)-1].remove()
+	if len(waiting.waiters) > maxLength {
+		waiting.waiters[len(waiting.waiters)-1].remove()
 	}
 	if p.left {
 		return nil
@@ -77,15 +77,15 @@ func (l *Limiter) Join(r Request, refusal Decision, maxLength int) *Waiter {
 //
 // It returns the latest rejection if the context ends, if the request is pushed out of the queue, or if worthWaiting
 // returns false for a rejection.
-func (p *Waiter) Await(ctx context.Context, worthWaiting func(Decision) bool) Decision {
+func (w *Waiter) Await(ctx context.Context, worthWaiting func(Decision) bool) Decision {
 	for {
-		refusal, first, left := p.state()
+		rejection, first, left := w.state()
 		if left || ctx.Err() != nil {
-			return refusal
+			return rejection
 		}
 		var poll <-chan time.Time
 		if first {
-			d := p.checkCounter()
+			d := w.checkCounter()
 			if !d.Exceeded || !worthWaiting(d) {
 				return d
 			}
@@ -93,58 +93,58 @@ func (p *Waiter) Await(ctx context.Context, worthWaiting func(Decision) bool) De
 		}
 		select {
 		case <-poll:
-		case <-p.changed:
+		case <-w.changed:
 		case <-ctx.Done():
 		}
 	}
 }
 
 // Leave removes the request from the queue, so that the next request can proceed. It is safe to call more than once.
-func (p *Waiter) Leave() {
-	p.limiter.mu.Lock()
-	defer p.limiter.mu.Unlock()
-	if !p.left {
-		p.remove()
+func (w *Waiter) Leave() {
+	w.limiter.mu.Lock()
+	defer w.limiter.mu.Unlock()
+	if !w.left {
+		w.remove()
 	}
 }
 
-func (p *Waiter) state() (refusal Decision, first, left bool) {
-	p.limiter.mu.Lock()
-	defer p.limiter.mu.Unlock()
-	return p.line.refusal, !p.left && p.line.places[0] == p, p.left
+func (w *Waiter) state() (rejection Decision, first, left bool) {
+	w.limiter.mu.Lock()
+	defer w.limiter.mu.Unlock()
+	return w.queue.rejection, !w.left && w.queue.waiters[0] == w, w.left
 }
 
 // checkCounter checks the request against its counter as Reserve would, but without reserving anything.
-func (p *Waiter) checkCounter() Decision {
-	l := p.limiter
-	state, _ := l.newReservation(p.request).apply(change{})
-	d := state.decision(p.request, false)
+func (w *Waiter) checkCounter() Decision {
+	l := w.limiter
+	state, _ := l.newReservation(w.request).apply(change{})
+	d := state.decision(w.request, false)
 	if d.Exceeded {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		p.line.refusal = d
+		w.queue.rejection = d
 	}
 	return d
 }
 
 // remove takes the request out of its queue, and wakes the next request if this request was first. The caller holds the
 // Limiter's lock.
-func (p *Waiter) remove() {
-	index := slices.Index(p.line.places, p)
-	p.line.places = slices.Delete(p.line.places, index, index+1)
-	p.limiter.waiting.Add(-1)
-	p.left = true
-	p.wake()
-	if len(p.line.places) == 0 {
-		delete(p.limiter.lines, p.request.Key)
+func (w *Waiter) remove() {
+	index := slices.Index(w.queue.waiters, w)
+	w.queue.waiters = slices.Delete(w.queue.waiters, index, index+1)
+	w.limiter.waiting.Add(-1)
+	w.left = true
+	w.wake()
+	if len(w.queue.waiters) == 0 {
+		delete(w.limiter.queues, w.request.Key)
 	} else if index == 0 {
-		p.line.places[0].wake()
+		w.queue.waiters[0].wake()
 	}
 }
 
-func (p *Waiter) wake() {
+func (w *Waiter) wake() {
 	select {
-	case p.changed <- struct{}{}:
+	case w.changed <- struct{}{}:
 	default: // A signal is already pending.
 	}
 }
@@ -156,22 +156,22 @@ func (l *Limiter) wakeFirst(k Key) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if waiting := l.lines[k]; waiting != nil {
-		waiting.places[0].wake()
+	if waiting := l.queues[k]; waiting != nil {
+		waiting.waiters[0].wake()
 	}
 }
 
 // rejectionAhead returns the rejection of a queued request that is ahead of r, if that request is waiting for a limit
 // that would also stop r.
-func (l *Limiter) refusalAhead(r Request) (refusal Decision, found bool) {
+func (l *Limiter) rejectionAhead(r Request) (rejection Decision, found bool) {
 	if l.waiting.Load() == 0 {
 		return Decision{}, false
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	waiting := l.lines[r.Key]
-	if waiting == nil || r.Rank.compare(waiting.places[0].request.Rank) <= 0 {
+	waiting := l.queues[r.Key]
+	if waiting == nil || r.Rank.compare(waiting.waiters[0].request.Rank) <= 0 {
 		return Decision{}, false
 	}
-	return waiting.refusal, r.isStoppedBy(waiting.refusal.Limit, waiting.refusal.UsedUp)
+	return waiting.rejection, r.isStoppedBy(waiting.rejection.Limit, waiting.rejection.UsedUp)
 }

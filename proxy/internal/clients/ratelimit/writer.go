@@ -59,11 +59,11 @@ type noResponseError struct {
 	add buckets
 }
 
-func (d *noResponseError) Unwrap() error { return d.error }
+func (e *noResponseError) Unwrap() error { return e.error }
 
 // asNoResponse returns the noResponseError in err, or nil if err does not come from a command that may have been
 // executed.
-func unansweredOf(err error) *noResponseError {
+func asNoResponse(err error) *noResponseError {
 	d, _ := errors.AsType[*noResponseError](err)
 	return d
 }

@@ -13,7 +13,7 @@ import (
 
 // optionSupportTTL is how long the proxy remembers whether a backend accepts stream_options. The knowledge expires
 // because a rollout can change the engine.
-const memoryTime = 10 * time.Minute
+const optionSupportTTL = 10 * time.Minute
 
 // Backends remembers which backends reject a usage option that the proxy adds to stream_options, so that adding the
 // option does not break their requests. The zero value is ready for use.
@@ -38,16 +38,16 @@ type Sender func(withOption bool) (r *http.Response, server string, err error)
 // repeats the request without it. Once a rejection is confirmed, later requests omit the option for optionSupportTTL.
 // The result comes from the last call to send.
 func (b *Backends) Send(backend string, call *responsewatch.Call, send Sender) (*http.Response, error) {
-	refused, accepted := optionSupport{backend: backend}, optionSupport{backend: backend, accepted: true}
-	known := b.knows(refused, memoryTime)
+	rejected, accepted := optionSupport{backend: backend}, optionSupport{backend: backend, accepted: true}
+	known := b.knows(rejected, optionSupportTTL)
 	r, server, err := send(!known)
 	if known || err != nil {
 		return r, err
 	}
 	byServer := optionSupport{backend, server, true}
-	r, suspected := suspectsOption(r, call, b.knows(byServer, memoryTime))
+	r, suspected := suspectsOption(r, call, b.knows(byServer, optionSupportTTL))
 	if !suspected {
-		if streams(r, call) && !b.knows(byServer, memoryTime/10) {
+		if streams(r, call) && !b.knows(byServer, optionSupportTTL/10) {
 			b.learn(accepted, byServer)
 		}
 		return r, nil
@@ -56,11 +56,11 @@ func (b *Backends) Send(backend string, call *responsewatch.Call, send Sender) (
 	// One client must not be able to turn token counting off for all clients. An error event can quote the client's
 	// request, and a client can send a request that fails anyway or is not streamed. None of these cases proves that
 	// the backend rejects the option.
-	proves := call.Failure == nil && !b.knows(accepted, memoryTime)
+	proves := call.Failure == nil && !b.knows(accepted, optionSupportTTL)
 	call.Corrected = true
 	r, _, err = send(false)
 	if proves && err == nil && streams(r, call) {
-		b.learn(refused)
+		b.learn(rejected)
 	}
 	return r, err
 }
@@ -97,7 +97,7 @@ func (b *Backends) learn(facts ...optionSupport) {
 		b.known = map[optionSupport]time.Time{}
 	}
 	now := time.Now()
-	maps.DeleteFunc(b.known, func(_ optionSupport, at time.Time) bool { return now.Sub(at) >= memoryTime })
+	maps.DeleteFunc(b.known, func(_ optionSupport, at time.Time) bool { return now.Sub(at) >= optionSupportTTL })
 	for _, f := range facts {
 		b.known[f] = now
 	}

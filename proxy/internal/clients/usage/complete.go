@@ -17,7 +17,7 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 	if !r.hasCached && !r.Final {
 		t.Cached += int64(r.LikelyCached * float64(t.Input))
 	}
-	if reports := max(1, e.parts); r.cachedOfOne && e.prefix.prompts > reports {
+	if reports := max(1, e.parts); r.cachedCoversOnePrompt && e.prefix.prompts > reports {
 		t.Cached = e.prefix.cached(t, reports)
 		return t, true
 	}
@@ -43,7 +43,7 @@ func (e Estimate) In(p Parts) Estimate {
 }
 
 // IsReported reports whether all Tokens are the server's own counts, rather than estimates.
-func (r Result) IsReported() bool { return r.HasInput && !r.counted && !r.onlyFirst }
+func (r Result) IsReported() bool { return r.HasInput && !r.hasEstimatedOutput && !r.onlyFirst }
 
 func (e Estimate) completeInput(r Result) int64 {
 	hasSomePrompts := e.prompts.count > 1 && !r.Final && !r.Complete

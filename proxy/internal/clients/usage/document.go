@@ -8,7 +8,7 @@ import (
 )
 
 // maxFieldSize is the size in bytes from which a top-level JSON field is no longer parsed for token counts.
-const maxMember = 4 << 10
+const maxFieldSize = 4 << 10
 
 // document is an incremental scanner that finds the top-level fields of JSON objects as a response arrives in chunks.
 // It also scans each object in the array that a batch request returns. Deeper levels are ignored, because a "usage"
@@ -59,16 +59,16 @@ func (d *document) scan(p []byte, r *report) {
 				d.choices.grow(int64(i - textFrom))
 			}
 			d.inString = !d.inString
-			d.inText, textFrom = d.inString && d.inChoices && d.announcesText(p[:i]), i+1
+			d.inText, textFrom = d.inString && d.inChoices && d.endsWithTextKey(p[:i]), i+1
 		case d.inString:
 		case c == '{', c == '[':
-			membersCount := d.open(c, p[from:i], r)
-			if membersCount {
+			hasUsageFields := d.open(c, p[from:i], r)
+			if hasUsageFields {
 				from = i + 1
 			}
 		default:
 			if d.depth <= 1 {
-				d.endMember(p[from:i], r)
+				d.endField(p[from:i], r)
 				from = i + 1
 			}
 			if c != ',' {
@@ -104,7 +104,7 @@ func (d *document) open(bracket byte, head []byte, r *report) bool {
 	case isList && d.depth == 1:
 		d.inChoices = d.isAtValueOf(`"choices"`, head)
 	case d.depth == 0 && d.batch:
-		r.turnTo(r.index + 1)
+		r.switchTo(r.index + 1)
 		d.choices = texts{}
 	case d.depth == 2 && d.inChoices:
 		d.choices.add(0)
@@ -127,7 +127,7 @@ func (d *document) close() {
 
 // isAtValueOf reports whether the current field is named quotedName and its value is about to begin.
 func (d *document) isAtValueOf(quotedName string, head []byte) bool {
-	if len(d.start)+len(head) >= maxMember {
+	if len(d.start)+len(head) >= maxFieldSize {
 		return false
 	}
 	if len(d.start) > 0 {
@@ -138,7 +138,7 @@ func (d *document) isAtValueOf(quotedName string, head []byte) bool {
 
 // endsWithTextKey reports whether the JSON string that follows head is generated text, judging by its key. head is the
 // current chunk up to that string.
-func (d *document) announcesText(head []byte) bool {
+func (d *document) endsWithTextKey(head []byte) bool {
 	if len(head) < maxTextKey {
 		head = d.lastBytes(head)
 	}
@@ -152,10 +152,10 @@ func (d *document) lastBytes(head []byte) []byte {
 }
 
 func (d *document) keep(p []byte) {
-	d.start = append(d.start, p[:min(len(p), maxMember-len(d.start))]...)
+	d.start = append(d.start, p[:min(len(p), maxFieldSize-len(d.start))]...)
 }
 
-func (d *document) endMember(text []byte, r *report) {
+func (d *document) endField(text []byte, r *report) {
 	if d.depth == 0 {
 		return
 	}
@@ -164,19 +164,19 @@ func (d *document) endMember(text []byte, r *report) {
 		d.keep(text)
 		text, d.start = d.start, d.start[:0]
 	}
-	if len(text) >= maxMember {
+	if len(text) >= maxFieldSize {
 		return
 	}
 	name, value, _ := bytes.Cut(text, []byte(":"))
 	name = bytes.TrimSpace(name)
 	switch string(name) {
 	case `"usage"`, `"timings"`, `"meta_info"`, `"meta"`, `"prompt_eval_count"`, `"eval_count"`, `"duration"`:
-		r.member(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+		r.readField(string(name[1:len(name)-1]), gjson.ParseBytes(value))
 	case `"system_fingerprint"`:
 		r.isVLLM = bytes.Contains(value, []byte(vllmFingerprint))
 	case `"id"`, `"status"`, `"background"`:
 		if r.stored != nil {
-			r.stored.member(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+			r.stored.readField(string(name[1:len(name)-1]), gjson.ParseBytes(value))
 		}
 	case `"response"`, `"thinking"`, `"message"`:
 		if d.lines != nil {

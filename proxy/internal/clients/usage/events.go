@@ -61,24 +61,24 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	event := gjson.ParseBytes(data)
 	s.done = s.done || lastEvents[event.Get("type").Str]
 	if index := event.Get("index"); index.Type == gjson.Number && !event.Get("type").Exists() {
-		r.turnTo(index.Int()) // Here, index identifies a completion in a batch. In events with a type, it numbers the content blocks of one completion instead.
+		r.switchTo(index.Int()) // Here, index identifies a completion in a batch. In events with a type, it numbers the content blocks of one completion instead.
 	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {
-		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports the tokens of each choice separately.
+		r.switchTo(event.Get("choices.0.index").Int()) // llama.cpp reports the tokens of each choice separately.
 	}
 	if r.stored != nil {
 		for name, value := range event.Get("response").ForEach {
-			r.stored.member(name.Str, value)
+			r.stored.readField(name.Str, value)
 		}
 	}
 	usage, choices, before := false, false, r.Output
 	event.ForEach(func(name, value gjson.Result) bool {
 		usage = usage || name.Str == "usage" && value.IsObject()
 		choices = choices || name.Str == "choices" && value.Get("0").Exists() || name.Str == "error"
-		r.member(name.Str, value)
+		r.readField(name.Str, value)
 		return true
 	})
 	if usage && choices && s.outputs != nil {
-		r.Output = s.withOtherAnswers(e, min(max(0, event.Get("usage.completion_tokens").Int()), maxCount))
+		r.Output = s.sumOverChoices(e, min(max(0, event.Get("usage.completion_tokens").Int()), maxCount))
 	}
 	if r.Output != before || usage && !choices && r.hasOutput {
 		s.count, s.size = 0, 0
@@ -98,14 +98,14 @@ func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
 	if end == 0 {
 		return 0, 0
 	}
-	r.Output = s.withOtherAnswers(e, output)
+	r.Output = s.sumOverChoices(e, output)
 	s.count, s.size, s.total = 0, 0, s.total+1
 	return s.offset + start, s.offset + end
 }
 
 // sumOverChoices returns the output tokens of the whole stream. output is the running count in the event, which covers
 // only that event's choice.
-func (s *events) withOtherAnswers(e sse.Event, output int64) (sum int64) {
+func (s *events) sumOverChoices(e sse.Event, output int64) (sum int64) {
 	if s.outputs == nil {
 		return output
 	}
@@ -120,10 +120,10 @@ func (s *events) withOtherAnswers(e sse.Event, output int64) (sum int64) {
 // output tokens. It recognizes only the exact formatting of vLLM and SGLang, which cannot occur in generated text
 // because quotes are escaped there. end is 0 if the field is missing or reports no output.
 func findUsage(p []byte) (start, end int, output int64) {
-	const member, rareEnd = `,"usage":{`, `ge":{` // A byte search is faster if the pattern's first letter is rare.
+	const field, rareEnd = `,"usage":{`, `ge":{` // A byte search is faster if the pattern's first letter is rare.
 	before, usage, found := bytes.Cut(p, []byte(rareEnd))
 	end = len(before) + len(rareEnd)
-	if !found || !bytes.HasSuffix(p[:end], []byte(member)) {
+	if !found || !bytes.HasSuffix(p[:end], []byte(field)) {
 		return 0, 0, 0
 	}
 	size := sizeOfOpenObject(usage)
@@ -134,7 +134,7 @@ func findUsage(p []byte) (start, end int, output int64) {
 	if output == 0 {
 		return 0, 0, 0
 	}
-	return end - len(member), end + size, output
+	return end - len(field), end + size, output
 }
 
 // sizeOfOpenObject returns how many bytes of p belong to a JSON object whose opening brace precedes p, or 0 if the

@@ -30,10 +30,10 @@ type Result struct {
 	Stored *Stored
 	// hasCached is true if the server reported the cached tokens. hasEstimatedOutput is true if Output includes an
 	// estimate for text that the server did not report.
-	hasCached, counted bool
+	hasCached, hasEstimatedOutput bool
 	// cachedCoversOnePrompt is true if, for a request with a list of prompts, Cached covers only one prompt. vLLM
 	// reports cached tokens that way.
-	cachedOfOne bool
+	cachedCoversOnePrompt bool
 	// seconds is the duration of the transcribed audio as the server reported it, or 0.
 	seconds float64
 	// escapeOverhead is the number of bytes in Size that are due to JSON escapes, compared with plain UTF-8.
@@ -96,7 +96,7 @@ func Meter(r *http.Response, options Options, o Observer) {
 		m.report.stored = &Stored{}
 	}
 	if options.Hidden&HideRunning != 0 && options.Choices > 1 {
-		m.events.outputs = make([]int64, min(options.Choices, maxAnswers))
+		m.events.outputs = make([]int64, min(options.Choices, maxCompletions))
 	}
 	if m.stream && options.Hidden != HideNothing {
 		m.hidden, m.unfinished = options.Hidden, options.Choices
@@ -246,15 +246,15 @@ func (m *meter) end(complete bool) {
 	r := Result{Tokens: m.report.total(), Stream: m.stream || m.events.total > 0, Complete: complete, Size: m.size, Events: m.events.total}
 	r.HasInput, r.HasOutput = m.report.hasInput, m.report.hasOutput || m.events.total > 0
 	r.Stored, r.hasCached, r.seconds = m.report.stored, m.report.hasCached, m.report.seconds
-	r.cachedOfOne = r.hasCached && m.report.isVLLM
-	r.counted = m.outputSoFar() > r.Output
+	r.cachedCoversOnePrompt = r.hasCached && m.report.isVLLM
+	r.hasEstimatedOutput = m.outputSoFar() > r.Output
 	r.Output = m.outputSoFar()
 	isOneDocument := !m.stream && !m.document.batch
-	r.Final = r.HasInput && !r.counted && (isOneDocument || m.events.summed)
+	r.Final = r.HasInput && !r.hasEstimatedOutput && (isOneDocument || m.events.summed)
 	if m.document.batch {
 		r.listed = m.report.index
-	} else if answers := m.document.choices; m.report.hasTimings && answers.count > 1 {
-		r.Output += answers.tokensAfterFirst(r.Output)
+	} else if choices := m.document.choices; m.report.hasTimings && choices.count > 1 {
+		r.Output += choices.tokensAfterFirst(r.Output)
 		r.onlyFirst = true
 	}
 	r.escapeOverhead = m.document.escapes.overhead

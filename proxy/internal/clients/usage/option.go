@@ -126,10 +126,10 @@ func withoutUsage(finish, added sse.Event) sse.Event {
 }
 
 // without returns an SSE event with the JSON object in event, minus the named top-level field.
-func without(event gjson.Result, member string) sse.Event {
+func without(event gjson.Result, field string) sse.Event {
 	data := []byte("{")
 	for name, value := range event.ForEach {
-		if name.Str != member {
+		if name.Str != field {
 			data = fmt.Appendf(data, "%s:%s,", name.Raw, value.Raw)
 		}
 	}

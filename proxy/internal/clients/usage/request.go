@@ -85,15 +85,15 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 			e.prompts.add(promptSize(p, m, prompt))
 		}
 	}
-	for _, place := range o.Limits {
-		limit, ok := place.Int(p)
+	for _, limitField := range o.Limits {
+		limit, ok := limitField.Int(p)
 		if ok && limit <= 0 { // For llama.cpp, -1 means that there is no limit.
 			e.output = 0
 			break
 		}
 		// Only llama.cpp honors n_predict. On API paths that other servers also offer, this field alone does not
 		// guarantee a short response.
-		if mayBeIgnored := place.Field == payload.NPredict && (o.AtProviders || o.UsageOnRequest); !mayBeIgnored || e.output > 0 {
+		if mayBeIgnored := limitField.Field == payload.NPredict && (o.AtProviders || o.UsageOnRequest); !mayBeIgnored || e.output > 0 {
 			e.output = max(e.output, limit)
 		}
 	}

@@ -16,7 +16,7 @@ type Stored struct {
 	inForeground bool
 }
 
-func (s *Stored) member(name string, value gjson.Result) {
+func (s *Stored) readField(name string, value gjson.Result) {
 	switch name {
 	case "id":
 		s.ID = strings.Clone(value.Str) // Copy the string, so that a long stream does not keep the whole event in memory.

@@ -34,8 +34,8 @@ type report struct {
 	index int64
 	// others holds the counts of up to maxCompletions other completions, by index, in case the stream returns to them.
 	// othersTotal is the sum over all other completions, including any that did not fit into the map.
-	others map[int64]Tokens
-	rest   Tokens
+	others      map[int64]Tokens
+	othersTotal Tokens
 
 	// cacheRead and cacheWritten are the cache counts in Anthropic's format. They are remembered because the last event
 	// of a stream can repeat the input tokens without them.
@@ -49,17 +49,17 @@ type report struct {
 	hasInput, hasOutput, hasCached bool
 	// hasUsageObject is true if the counts came from a usage object, which takes precedence over engine-specific fields
 	// such as timings.
-	official bool
+	hasUsageObject bool
 	// hasTimings is true if the response contains a timings field, which identifies the server as llama.cpp.
 	hasTimings bool
 	isVLLM     bool
 }
 
 // maxCompletions is the maximum number of completions in one stream whose token counts are tracked separately.
-const maxAnswers = 1024
+const maxCompletions = 1024
 
 // switchTo selects the completion of a batch to which the following token counts apply.
-func (r *report) turnTo(index int64) {
+func (r *report) switchTo(index int64) {
 	if index == r.index {
 		return
 	}
@@ -68,20 +68,20 @@ func (r *report) turnTo(index int64) {
 	}
 	next := r.others[index]
 	delete(r.others, index)
-	if len(r.others) < maxAnswers {
+	if len(r.others) < maxCompletions {
 		r.others[r.index] = r.Tokens
 	}
-	r.rest, r.Tokens, r.index = r.total().plus(next, -1), next, index
+	r.othersTotal, r.Tokens, r.index = r.total().plus(next, -1), next, index
 }
 
-func (r *report) total() Tokens { return r.rest.plus(r.Tokens, 1) }
+func (r *report) total() Tokens { return r.othersTotal.plus(r.Tokens, 1) }
 
 func (t Tokens) plus(other Tokens, factor int64) Tokens {
 	return Tokens{t.Input + factor*other.Input, t.Output + factor*other.Output, t.Cached + factor*other.Cached, t.CacheWrite + factor*other.CacheWrite}
 }
 
 // readField extracts usage information from one top-level JSON field of a response or a stream event.
-func (r *report) member(name string, value gjson.Result) {
+func (r *report) readField(name string, value gjson.Result) {
 	switch {
 	case name == "usage", name == "meta_info": // SGLang's /generate reports its usage in meta_info.
 		r.usage(value)
@@ -98,12 +98,12 @@ func (r *report) member(name string, value gjson.Result) {
 	case name == "timings": // llama.cpp reports its token counts here.
 		r.hasTimings = true
 		r.setCached(value.Get("cache_n"))
-		if prompt := value.Get("prompt_n"); !r.official && isCount(prompt) {
+		if prompt := value.Get("prompt_n"); !r.hasUsageObject && isCount(prompt) {
 			set(&r.Input, prompt)
 			r.Input += r.Cached
 			r.hasInput, r.hasOutput = true, set(&r.Output, value.Get("predicted_n"))
 		}
-	case r.official:
+	case r.hasUsageObject:
 	case name == "prompt_eval_count": // Ollama reports its token counts in this field and the next.
 		r.hasInput = set(&r.Input, value)
 	case name == "eval_count":
@@ -159,13 +159,13 @@ func (r *report) usage(u gjson.Result) {
 		prompt = total
 	}
 	if prompt != absent {
-		r.Input, r.hasInput, r.official = prompt, true, true
+		r.Input, r.hasInput, r.hasUsageObject = prompt, true, true
 	}
 	if prompt != absent && total > prompt {
 		output = max(output, total-prompt) // Some providers include reasoning tokens in the total, but not in the completion tokens.
 	}
 	if output != absent {
-		r.Output, r.hasOutput, r.official = output, true, true
+		r.Output, r.hasOutput, r.hasUsageObject = output, true, true
 	}
 	if sum := sumOf(iterations); sum.Total() > r.Total() {
 		r.Tokens = Tokens{min(sum.Input, maxCount), min(sum.Output, maxCount), min(sum.Cached, maxCount), min(sum.CacheWrite, maxCount)}

@@ -31,10 +31,10 @@ type Ledger interface {
 type Reader struct {
 	ledger Ledger
 	// readLock is a semaphore with one slot, which is taken while the ledger is read.
-	turn chan struct{}
+	readLock chan struct{}
 	// clientLocks holds a semaphore like readLock for each recent client. A read takes its client's lock before it
 	// waits for readLock, so an API key that names many users cannot fill the queue ahead of other clients.
-	doors sync.Map
+	clientLocks sync.Map
 	// readings caches a *reading for each recent spending.Query.
 	readings sync.Map
 }
@@ -48,7 +48,7 @@ type reading struct {
 }
 
 // NewReader returns a Reader that takes its usage data from l.
-func NewReader(l Ledger) *Reader { return &Reader{ledger: l, turn: make(chan struct{}, 1)} }
+func NewReader(l Ledger) *Reader { return &Reader{ledger: l, readLock: make(chan struct{}, 1)} }
 
 // read returns the report for a query, from the cache if possible. The report is shared, so the caller must not modify
 // it.
@@ -70,7 +70,7 @@ func (r *Reader) read(ctx context.Context, q spending.Query) (spending.Report, e
 func (r *Reader) fill(ctx context.Context, result *reading, q spending.Query) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	result.report, result.err = r.readInTurn(ctx, q)
+	result.report, result.err = r.readExclusively(ctx, q)
 	close(result.done)
 	keep := keepStored
 	if result.err == nil && !result.report.Stored {
@@ -79,31 +79,31 @@ func (r *Reader) fill(ctx context.Context, result *reading, q spending.Query) {
 	time.AfterFunc(keep, func() { r.readings.Delete(q) })
 }
 
-func (r *Reader) readInTurn(ctx context.Context, q spending.Query) (spending.Report, error) {
-	door := r.doorOf(ledger.Client{FoundBy: q.FoundBy, Name: q.Client})
-	if !enter(ctx, door) {
+func (r *Reader) readExclusively(ctx context.Context, q spending.Query) (spending.Report, error) {
+	lock := r.clientLock(ledger.Client{FoundBy: q.FoundBy, Name: q.Client})
+	if !acquire(ctx, lock) {
 		return spending.Report{}, ctx.Err()
 	}
-	defer func() { <-door }()
-	if !enter(ctx, r.turn) {
+	defer func() { <-lock }()
+	if !acquire(ctx, r.readLock) {
 		return spending.Report{}, ctx.Err()
 	}
-	defer func() { <-r.turn }()
+	defer func() { <-r.readLock }()
 	return r.ledger.Read(ctx, q)
 }
 
-func (r *Reader) doorOf(c ledger.Client) chan struct{} {
-	door, isRecent := r.doors.LoadOrStore(c, make(chan struct{}, 1))
+func (r *Reader) clientLock(c ledger.Client) chan struct{} {
+	lock, isRecent := r.clientLocks.LoadOrStore(c, make(chan struct{}, 1))
 	if !isRecent {
-		time.AfterFunc(keepStored, func() { r.doors.Delete(c) })
+		time.AfterFunc(keepStored, func() { r.clientLocks.Delete(c) })
 	}
-	return door.(chan struct{})
+	return lock.(chan struct{})
 }
 
 // acquire takes the only slot of a semaphore channel. It returns false if ctx ends first.
-func enter(ctx context.Context, place chan<- struct{}) bool {
+func acquire(ctx context.Context, lock chan<- struct{}) bool {
 	select {
-	case place <- struct{}{}:
+	case lock <- struct{}{}:
 		return true
 	case <-ctx.Done():
 		return false

@@ -18,7 +18,7 @@ import (
 // the policy's status.
 const (
 	notKept     = "usage is not tracked; ask your administrator to set usage or prices in the TokenPolicy"
-	noStore     = "the Gateway does not use Valkey, so these numbers come from only one of its proxy Pods"
+	noValkey    = "the Gateway does not use Valkey, so these numbers come from only one of its proxy Pods"
 	unreadable  = "usage cannot be read right now, so actual spending may be higher than shown; try again later"
 	behind      = "recent usage is missing, because the Gateway cannot write it to Valkey"
 	unnamed     = "the client has too many users this month, so this user is not tracked individually and shares a budget with the other users over the limit"
@@ -126,7 +126,7 @@ func (r *Reader) problemsOf(u *Usage) []string {
 	case u == nil:
 		return []string{unreadable}
 	case !u.Stored:
-		return []string{noStore}
+		return []string{noValkey}
 	case r.ledger.ValkeyState().Failure != "":
 		return []string{behind}
 	}

@@ -48,11 +48,11 @@ func InHeader(h http.Header) Choice {
 // InBody returns the rank that the request body selects. Only SGLang reads a rank from the body, in routed_dp_rank or,
 // in older versions, in data_parallel_rank.
 func InBody(p *payload.Request) Choice {
-	for _, member := range [...]payload.Field{payload.RoutedDPRank, payload.DataParallelRank} {
-		if rank, isNumber := p.Int(member); isNumber {
+	for _, field := range [...]payload.Field{payload.RoutedDPRank, payload.DataParallelRank} {
+		if rank, isNumber := p.Int(field); isNumber {
 			return Choice{Made: true, Rank: int(rank)}
 		}
-		if p.Has(member) {
+		if p.Has(field) {
 			return Unknown
 		}
 	}

@@ -42,7 +42,7 @@ func RemoveWithRank(r Request) error {
 	return remove(r, func(name string) bool { return isParam(name) || dataparallel.IsField(name) })
 }
 
-func remove(r Request, isUnwanted func(member string) bool) error {
+func remove(r Request, isUnwanted func(field string) bool) error {
 	// SGLang can be configured to read its transfer parameters from headers.
 	maps.DeleteFunc(r.Header(), func(name string, _ []string) bool {
 		return strings.HasPrefix(name, "X-Override-Bootstrap-") || name == "X-Override-Disagg-Prefill-Dp-Rank"
@@ -54,7 +54,7 @@ func remove(r Request, isUnwanted func(member string) bool) error {
 	if p.Form {
 		return checkForm(p.Data, r.Header().Get("Content-Type"))
 	}
-	if edited := p.Without(isUnwanted, holdsParams); edited != p {
+	if edited := p.Without(isUnwanted, canContainParams); edited != p {
 		return r.SetPayload(edited)
 	}
 	return nil
@@ -67,7 +67,7 @@ func checkForm(data []byte, contentType string) error {
 		if err == io.EOF { //nolint:errorlint // A form that is cut short has a wrapped one.
 			return nil
 		}
-		if err != nil || isParam(part.FormName()) || holdsParams(part.FormName()) {
+		if err != nil || isParam(part.FormName()) || canContainParams(part.FormName()) {
 			return ErrForm
 		}
 	}
@@ -81,6 +81,6 @@ func isParam(name string) bool {
 
 // canContainParams reports whether the named field is an object in which engines also look for transfer parameters.
 // vLLM looks in vllm_xargs and sampling_params.extra_args, and SGLang in the parameters field of /vertex_generate.
-func holdsParams(name string) bool {
+func canContainParams(name string) bool {
 	return name == "vllm_xargs" || name == "sampling_params" || name == "extra_args" || name == "parameters"
 }

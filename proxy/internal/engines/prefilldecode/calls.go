@@ -64,7 +64,7 @@ func withBody(ctx context.Context, r *http.Request, content *body.Body) *http.Re
 
 // bufferFailure closes the error response of a prefill call, and returns a Result with an in-memory copy. If the body
 // cannot be buffered, the Result contains an error instead.
-func keep(r *http.Response) Result {
+func bufferFailure(r *http.Response) Result {
 	status := r.StatusCode
 	r = responsewatch.Keep(r)
 	if r == nil {

@@ -67,7 +67,7 @@ func FuzzEdits(f *testing.F) {
 			}
 		}
 		const params = `{ "b":1.0,"a":[] }`
-		expect(p.Replace(nil, transferMember(params)), map[string]string{"kv_transfer_params": params})
+		expect(p.Replace(nil, transferField(params)), map[string]string{"kv_transfer_params": params})
 		for _, path := range []string{"/v1/completions", "/v1/responses"} {
 			o, own := inference.Of(http.MethodPost, path), map[string]string{"max_tokens": "1", "cache_salt": `"salt"`}
 			for _, m := range sent {
@@ -81,8 +81,8 @@ func FuzzEdits(f *testing.F) {
 			removed := append(slices.Collect(maps.Keys(own)), "stream", "stream_options", "min_tokens")
 			own["kv_transfer_params"] = params
 			expect(oneToken(&o, p, params, field{"cache_salt", `"salt"`}), own, removed...)
-			if o.Prompts(p) <= maxRooms {
-				rooms := bootstrapMembers(&o, p, Pair{PrefillAddress: "[::1]:80"})
+			if o.Prompts(p) <= maxBootstrapRooms {
+				rooms := bootstrapFields(&o, p, Pair{PrefillAddress: "[::1]:80"})
 				expect(p.Replace(nil, rooms), map[string]string{"bootstrap_host": "", "bootstrap_port": "", "bootstrap_room": ""})
 			}
 		}
@@ -90,7 +90,7 @@ func FuzzEdits(f *testing.F) {
 }
 
 func TestSGLangGetsAnIPv6AddressInBrackets(t *testing.T) {
-	got := string(bootstrapMembers(&inference.Operation{}, &payload.Request{}, Pair{PrefillAddress: "[fd00::1]:8000"}))
+	got := string(bootstrapFields(&inference.Operation{}, &payload.Request{}, Pair{PrefillAddress: "[fd00::1]:8000"}))
 	if want := `"bootstrap_host":"[fd00::1]","bootstrap_port":8998,`; !strings.HasPrefix(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}

@@ -24,7 +24,7 @@ import (
 
 // maxPrefillResponse limits the size of a prefill response. It is large enough for the KV cache block IDs of several
 // million tokens.
-const maxAnswer = 4 << 20
+const maxPrefillResponse = 4 << 20
 
 const (
 	// orphanTime is the timeout for a call that no client is waiting for.
@@ -33,7 +33,7 @@ const (
 	streamGrace = 30 * time.Second
 	// nonStreamGrace is how long a decode server is assumed to need for reading the KV cache. It applies to
 	// non-streaming responses, which do not show when the transfer is done.
-	answerGrace = 5 * time.Second
+	nonStreamGrace = 5 * time.Second
 )
 
 // handOver manages one KV cache transfer in vLLM. The prefill server keeps the cache blocks of an attempt until a
@@ -70,7 +70,7 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 		return &Result{Err: err, Role: balancing.Prefill}
 	}
 	if response.StatusCode/100 != 2 {
-		return new(keep(response))
+		return new(bufferFailure(response))
 	}
 	defer response.Body.Close()
 	readable, err := h.load(response)
@@ -86,19 +86,19 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 // load reads and parses the prefill response. readable is false if the body is too long or is not JSON. Only connection
 // failures are returned as errors.
 func (h *handOver) load(response *http.Response) (readable bool, _ error) {
-	if response.ContentLength > maxAnswer {
+	if response.ContentLength > maxPrefillResponse {
 		return false, nil
 	}
 	budget := h.budget
 	if usual := response.ContentLength >= 0 && response.ContentLength <= int64(len(h.payload.Data))+body.Small; usual {
 		budget = &body.Overdraft
 	}
-	answer := body.New(io.LimitReader(response.Body, maxAnswer), response.ContentLength, budget)
-	defer answer.Close()
-	if err := answer.Load(); err != nil && answer.Err() != nil {
-		return false, answer.Err()
+	responseBody := body.New(io.LimitReader(response.Body, maxPrefillResponse), response.ContentLength, budget)
+	defer responseBody.Close()
+	if err := responseBody.Load(); err != nil && responseBody.Err() != nil {
+		return false, responseBody.Err()
 	}
-	data, complete := answer.Borrow()
+	data, complete := responseBody.Borrow()
 	readable = complete && isJSON(data)
 	if readable {
 		h.read(data)
@@ -116,13 +116,13 @@ func isJSON(data []byte) bool {
 }
 
 // read extracts the transfer parameters and the usage from the prefill response.
-func (h *handOver) read(answer []byte) {
-	params := gjson.GetBytes(answer, "kv_transfer_params")
+func (h *handOver) read(responseBody []byte) {
+	params := gjson.GetBytes(responseBody, "kv_transfer_params")
 	blocks := params.Get("remote_block_ids")
 	// An empty block list would crash the decode engine. Newer vLLM versions send a nested list for each kind of layer.
 	noBlocks := blocks.IsArray() && strings.Trim(blocks.Raw, "[], \t\r\n") == ""
 	if params.IsObject() && strings.Contains(params.Raw, ":") && !noBlocks {
-		h.params, h.done, h.usage = params.Raw, sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
+		h.params, h.done, h.usage = params.Raw, sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(responseBody, "usage"))
 	}
 }
 
@@ -143,14 +143,14 @@ func (h *handOver) release() {
 	ctx, cancel := detach(h.request.Context())
 	defer cancel(nil)
 	cancelAfter(ctx, orphanTime, cancel)
-	content := body.ConcatAnyway(h.budget, oneToken(&h.operation, h.payload, h.params, releaseMembers(&h.operation, h.payload)...)...)
+	content := body.ConcatAnyway(h.budget, oneToken(&h.operation, h.payload, h.params, releaseFields(&h.operation, h.payload)...)...)
 	defer content.Close()
 	response, err := h.to.DecodeOnAnyServer(&responsewatch.Call{Operation: h.operation}, withBody(ctx, h.request, content))
 	if !succeeded(response, err) {
 		h.series.stranded.Inc()
 	}
 	if err == nil {
-		_, _ = io.CopyN(io.Discard, response.Body, maxAnswer) // Drain the body, so that the connection can be reused.
+		_, _ = io.CopyN(io.Discard, response.Body, maxPrefillResponse) // Drain the body, so that the connection can be reused.
 		_ = response.Body.Close()
 	}
 }
@@ -164,10 +164,10 @@ func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 	over := make(chan struct{})
 	closeOver := sync.OnceFunc(func() { close(over) })
 	wasRead := func() { closeOver(); h.done() }
-	var refused atomic.Bool
+	var rejected atomic.Bool
 	wasNotRead := func(failure *inference.Failure) {
-		if isRefusal(failure) {
-			refused.Store(true)
+		if isRejection(failure) {
+			rejected.Store(true)
 			closeOver()
 			return
 		}
@@ -178,7 +178,7 @@ func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 	}
 	h.cancelLate(client, call, over, cancel)
 
-	content := body.ConcatAnyway(h.budget, h.payload.Replace(nil, transferMember(h.params))...)
+	content := body.ConcatAnyway(h.budget, h.payload.Replace(nil, transferField(h.params))...)
 	response, err := h.to.Decode(withBody(ctx, h.request, content), wasRead)
 	content.Close()
 
@@ -190,12 +190,12 @@ func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 	case !sse.Is(response.Header):
 		wasRead()
 	}
-	if isClosed(over) && !refused.Load() {
+	if isClosed(over) && !rejected.Load() {
 		h.end()
 	} else {
 		h.calls.run(func() {
 			<-over
-			if refused.Load() {
+			if rejected.Load() {
 				h.release()
 			} else {
 				h.end()
@@ -211,7 +211,7 @@ func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 			case call.Failure != nil:
 				wasNotRead(call.Failure)
 			case !errors.Is(err, io.EOF):
-				wasNotRead(noAnswer())
+				wasNotRead(noResponse())
 			default: // The stream ended normally, without any tokens.
 				wasRead()
 			}
@@ -229,7 +229,7 @@ func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 func failureOf(call *responsewatch.Call, r *http.Response, err error) (*http.Response, *inference.Failure) {
 	switch {
 	case err != nil:
-		return r, noAnswer()
+		return r, noResponse()
 	case call.Failure != nil, r.StatusCode/100 == 2:
 		return r, call.Failure
 	}
@@ -237,7 +237,7 @@ func failureOf(call *responsewatch.Call, r *http.Response, err error) (*http.Res
 	return r, inference.ReadError(r.StatusCode, text)
 }
 
-func noAnswer() *inference.Failure { return &inference.Failure{Status: http.StatusBadGateway} }
+func noResponse() *inference.Failure { return &inference.Failure{Status: http.StatusBadGateway} }
 
 // isRejection reports whether a working decode server rejected the request without running it. The proxy then releases
 // the prefill server's blocks. Since 0.21, vLLM frees the blocks itself if its handler rejects a request, but not if
@@ -246,7 +246,7 @@ func noAnswer() *inference.Failure { return &inference.Failure{Status: http.Stat
 //
 // Other failures are only counted as stranded transfers. The request may have crashed the decode server, and the
 // release call would crash the next server.
-func isRefusal(f *inference.Failure) bool { return f.ByClient() || f.Full() }
+func isRejection(f *inference.Failure) bool { return f.ByClient() || f.Full() }
 
 // cancelLate cancels the decode call after the client's context ends. If the client disconnected, the call gets a grace
 // period to finish the KV cache transfer. A timeout cancels the call immediately, because the client is still waiting.
@@ -258,7 +258,7 @@ func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, 
 			return
 		}
 		servers.GiveUp(client, balancing.Decode)
-		grace := answerGrace - time.Since(start)
+		grace := nonStreamGrace - time.Since(start)
 		switch {
 		case tracked.IsPartOfFailedList(): // This part of a failed prompt list may be about to crash this engine too, which is worse than stranded blocks.
 			grace = 0

@@ -30,8 +30,8 @@ func (f *frozen) Prefill(_ *responsewatch.Call, r *http.Request) (*http.Response
 	case <-r.Context().Done():
 		return nil, r.Context().Err()
 	case <-time.After(f.prefillTime):
-		answer := strings.NewReader(`{"kv_transfer_params":{"a":1}}`)
-		return &http.Response{StatusCode: http.StatusOK, ContentLength: answer.Size(), Body: io.NopCloser(answer)}, nil
+		responseBody := strings.NewReader(`{"kv_transfer_params":{"a":1}}`)
+		return &http.Response{StatusCode: http.StatusOK, ContentLength: responseBody.Size(), Body: io.NopCloser(responseBody)}, nil
 	}
 }
 
@@ -59,7 +59,7 @@ func TestCallsWithoutAClientEnd(t *testing.T) {
 	}{
 		"prefill":     {`{}`, time.Hour, leaves + orphanTime},
 		"the release": {`{}`, time.Minute, time.Minute + orphanTime},
-		"an answer":   {`{}`, 0, answerGrace},
+		"an answer":   {`{}`, 0, nonStreamGrace},
 		"a stream":    {`{"stream":true}`, 0, leaves + streamGrace},
 	} {
 		synctest.Test(t, func(t *testing.T) {

@@ -92,10 +92,10 @@ func (s *Series) Measure(ctx context.Context, call *responsewatch.Call, role str
 	case response.StatusCode == http.StatusSwitchingProtocols:
 		end("")
 	default:
-		answer, status := response.Body, response.StatusCode
-		response.Body = &closer{answer, sync.OnceValue(func() error {
+		responseBody, status := response.Body, response.StatusCode
+		response.Body = &closer{responseBody, sync.OnceValue(func() error {
 			end(responsewatch.ErrorType(cmp.Or(call.FailureStatus(), status)))
-			return answer.Close()
+			return responseBody.Close()
 		})}
 	}
 	return response, err

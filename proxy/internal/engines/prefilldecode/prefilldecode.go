@@ -107,7 +107,7 @@ type Request struct {
 	// calls tracks the calls that can outlive the request.
 	calls background
 	// decodeOnlyReason is the reason why the request goes only to a decode server, or "" if it should go to a pair.
-	alone Outcome
+	decodeOnlyReason Outcome
 
 	// Record describes the last attempt, for the access log.
 	Record Record
@@ -138,7 +138,7 @@ type Model struct {
 // without the client's transfer parameters, or nil. The caller uses the returned Request for all attempts, and calls
 // End once it has the response.
 func (m Model) Begin(call *responsewatch.Call, r *http.Request, p *payload.Request) (x *Request, err error) {
-	x = &Request{Model: m, protocol: protocols[m.Settings.Protocol], call: call, payload: p, alone: Unsuited}
+	x = &Request{Model: m, protocol: protocols[m.Settings.Protocol], call: call, payload: p, decodeOnlyReason: Unsuited}
 	x.calls.start = m.Go
 	// A newer control plane can name a protocol that this proxy does not know. The request then goes only to a decode
 	// server, as it does in proxies of older releases.
@@ -146,7 +146,7 @@ func (m Model) Begin(call *responsewatch.Call, r *http.Request, p *payload.Reque
 		return x, nil
 	}
 	x.call.ReadBody(p)
-	x.alone, err = x.protocol.plan(x)
+	x.decodeOnlyReason, err = x.protocol.plan(x)
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +167,7 @@ func (x *Request) End() {
 }
 
 // WantsPair reports whether the request should go to both a prefill and a decode server. x can be nil.
-func (x *Request) WantsPair() bool { return x != nil && x.alone == "" }
+func (x *Request) WantsPair() bool { return x != nil && x.decodeOnlyReason == "" }
 
 // NeedsPair reports whether the request requires a prefill server, because a decode server cannot serve it alone. x can
 // be nil.
@@ -176,7 +176,7 @@ func (x *Request) NeedsPair() bool { return x.WantsPair() && !x.Settings.Decodes
 // NoPair records the outcome of an attempt that does not use a prefill server. x can be nil.
 func (x *Request) NoPair() {
 	if x != nil {
-		x.Record = Record{Outcome: cmp.Or(x.alone, NoPrefill)}
+		x.Record = Record{Outcome: cmp.Or(x.decodeOnlyReason, NoPrefill)}
 	}
 }
 

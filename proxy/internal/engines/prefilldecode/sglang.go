@@ -27,7 +27,7 @@ const (
 	defaultBootstrapPort = 8998
 	// maxBootstrapRooms limits the prompts in one request. Each prompt gets its own bootstrap fields, so a small
 	// request could otherwise make the proxy write a huge body.
-	maxRooms = 4096
+	maxBootstrapRooms = 4096
 )
 
 // sgLang implements SGLang's prefill/decode protocol. Both servers get the request at the same time, with a
@@ -43,24 +43,24 @@ func (sgLang) plan(x *Request) (Outcome, error) {
 	case o.HasChoices(p):
 		// SGLang uses the first bootstrap_room for all choices, whichever IDs it gets. Version 1.0 rejects these
 		// requests itself. In older versions, they hang or crash both schedulers.
-		return "", refuse("unsupported_value", "n is greater than 1, but this model returns only one completion per prompt; send a separate request for each completion")
-	case prompts > maxRooms:
-		return "", refuse("too_many_prompts", fmt.Sprintf(
-			"the request has %d prompts, but this model accepts at most %d; send several requests", prompts, maxRooms))
+		return "", reject("unsupported_value", "n is greater than 1, but this model returns only one completion per prompt; send a separate request for each completion")
+	case prompts > maxBootstrapRooms:
+		return "", reject("too_many_prompts", fmt.Sprintf(
+			"the request has %d prompts, but this model accepts at most %d; send several requests", prompts, maxBootstrapRooms))
 	case o.Stores && p.Text(payload.PreviousResponseID) != "":
 		// Some clients resend the whole conversation automatically when they get this error code.
-		return "", refuse("previous_response_not_found",
+		return "", reject("previous_response_not_found",
 			"previous_response_id is set, but this model's prefill servers do not store responses; send the whole conversation as the input")
 	}
 	return "", nil
 }
 
-func refuse(code, message string) error {
+func reject(code, message string) error {
 	return &Refusal{inference.Failure{Status: http.StatusBadRequest, Code: code, Message: message}}
 }
 
 func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
-	content := body.ConcatAnyway(x.Budget, x.payload.Replace(nil, bootstrapMembers(&x.call.Operation, x.payload, to))...)
+	content := body.ConcatAnyway(x.Budget, x.payload.Replace(nil, bootstrapFields(&x.call.Operation, x.payload, to))...)
 	defer content.Close()
 	ctx, cancelDecode := context.WithCancelCause(r.Context()) // The context ends with the request, so cancelDecode does not have to be called.
 	ofPrefill := &responsewatch.Call{Operation: x.call.Operation, Background: x.call.Background}
@@ -104,14 +104,14 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	if !sse.Is(response.Header) {
 		transferred.Store(true)
 	}
-	answer := response.Body
-	response.Body = &closer{answer, func() error {
+	responseBody := response.Body
+	response.Body = &closer{responseBody, func() error {
 		if transferred.Load() {
 			cancelAfter(prefillCtx, orphanTime, cancelPrefill) // Do not abort prefill yet, because that could end the transfers for the request's other prompts.
 		} else {
 			stopPrefill()
 		}
-		return answer.Close()
+		return responseBody.Close()
 	}}
 	return Result{response, nil, balancing.Decode}
 }
@@ -125,7 +125,7 @@ func readPrefill(r *http.Request, to Pair, call *responsewatch.Call) (Result, *i
 		_, err = io.Copy(io.Discard, response.Body)
 		_ = response.Body.Close()
 	} else if err == nil {
-		return keep(response), prefillFailed(response.StatusCode)
+		return bufferFailure(response), prefillFailed(response.StatusCode)
 	}
 	switch f := call.Failure; {
 	case f != nil:
@@ -146,7 +146,7 @@ func prefillFailed(status int) *inference.Failure {
 
 // bootstrapFields returns the JSON fields that tell SGLang the prefill server's address and a new bootstrap_room ID.
 // For a batch, each field is an array with one element per prompt.
-func bootstrapMembers(o *inference.Operation, p *payload.Request, to Pair) []byte {
+func bootstrapFields(o *inference.Operation, p *payload.Request, to Pair) []byte {
 	host, _, _ := net.SplitHostPort(to.PrefillAddress) // Server addresses are always valid, so this cannot fail.
 	if strings.Contains(host, ":") {
 		host = "[" + host + "]" // An IPv6 address needs brackets, because SGLang appends the port.
@@ -165,12 +165,12 @@ func bootstrapMembers(o *inference.Operation, p *payload.Request, to Pair) []byt
 	return fmt.Appendf(nil, `"bootstrap_host":%s,"bootstrap_port":%s,"bootstrap_room":%s`,
 		each(func() string { return strconv.Quote(host) }),
 		each(func() string { return strconv.Itoa(cmp.Or(to.BootstrapPort, defaultBootstrapPort)) }),
-		each(func() string { return strconv.FormatInt(newRoom(to), 10) }))
+		each(func() string { return strconv.FormatInt(newBootstrapRoom(to), 10) }))
 }
 
 // newBootstrapRoom returns a random bootstrap_room ID that maps to the prefill server's rank. The decode server looks
 // for the KV cache at the rank given by the ID modulo the number of ranks.
-func newRoom(to Pair) int64 {
+func newBootstrapRoom(to Pair) int64 {
 	ranks := int64(max(1, to.PrefillRanks))
 	return rand.Int64N(math.MaxInt64/ranks)*ranks + int64(to.PrefillRank)
 }

@@ -78,8 +78,8 @@ var hints = [][]byte{[]byte(`d_tokens"`), []byte(`put_tokens"`), []byte(`[]`)}
 func (prefillUsage) Hints() [][]byte { return hints }
 
 // Edit implements jsonrewrite.Editor. It replaces the cache counts in a usage object with the prefill server's counts.
-func (u prefillUsage) Edit(_ jsonrewrite.Role, members string) string {
-	usage := "{" + members + "}"
+func (u prefillUsage) Edit(_ jsonrewrite.Role, fields string) string {
+	usage := "{" + fields + "}"
 	has := func(path string) bool { return gjson.Get(usage, path).Exists() }
 	set := func(path string, count int64) {
 		if edited, err := sjson.SetRaw(usage, path, strconv.FormatInt(count, 10)); err == nil {

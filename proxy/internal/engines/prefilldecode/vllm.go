@@ -128,25 +128,25 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 type field struct{ name, value string }
 
 // releaseFields returns the extra fields for a decode call that reads the KV cache blocks only to free them.
-func releaseMembers(o *inference.Operation, p *payload.Request) []field {
+func releaseFields(o *inference.Operation, p *payload.Request) []field {
 	// Use a random cache salt. If the blocks are already gone, the data that is read instead must not enter the decode
 	// server's cache under this prompt.
-	members := []field{{"cache_salt", strconv.Quote(cryptorand.Text())}}
+	fields := []field{{"cache_salt", strconv.Quote(cryptorand.Text())}}
 	// The decode server rejects a thinking budget that is not below max_tokens. Adaptive thinking has no budget, and
 	// results in the same prompt.
 	thinking := gjson.ParseBytes(p.Raw(payload.Thinking))
 	if o.Dialect == inference.Anthropic && payload.Inner(thinking, "type").Str == "enabled" {
-		members = append(members, field{payload.Thinking.String(), `{"type":"adaptive"}`})
+		fields = append(fields, field{payload.Thinking.String(), `{"type":"adaptive"}`})
 	}
-	return members
+	return fields
 }
 
 // oneToken returns the request body, in pieces, changed to ask for a single token without streaming. It adds the
 // transfer parameters and any further fields.
 func oneToken(o *inference.Operation, p *payload.Request, params string, further ...field) [][]byte {
-	members, unwanted := transferMember(params), []string{"stream", "stream_options", "min_tokens"}
+	fields, unwanted := transferField(params), []string{"stream", "stream_options", "min_tokens"}
 	set := func(name, value string) {
-		members, unwanted = fmt.Appendf(members, ",%q:%s", name, value), append(unwanted, name)
+		fields, unwanted = fmt.Appendf(fields, ",%q:%s", name, value), append(unwanted, name)
 	}
 	for i, limit := range o.Limits {
 		if i == 0 || p.Raw(limit.Field) != nil { // Set the other limits only if the client did, because vLLM logs a warning for each unknown field.
@@ -159,7 +159,7 @@ func oneToken(o *inference.Operation, p *payload.Request, params string, further
 	for _, m := range further {
 		set(m.name, m.value)
 	}
-	return p.Replace(func(name string) bool { return slices.Contains(unwanted, name) }, members)
+	return p.Replace(func(name string) bool { return slices.Contains(unwanted, name) }, fields)
 }
 
-func transferMember(params string) []byte { return append([]byte(`"kv_transfer_params":`), params...) }
+func transferField(params string) []byte { return append([]byte(`"kv_transfer_params":`), params...) }

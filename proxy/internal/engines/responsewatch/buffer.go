@@ -16,7 +16,7 @@ import (
 // bufferUntilOutput delays the response headers until the stream has begun, and turns a server failure before that into
 // an error response. It waits for at most maxHeaderDelay, unless the client gets keep-alives or a first-token timeout
 // is set. That timeout applies instead, because a fallback can take over only while the headers are delayed.
-func (a *Response) hold(r *http.Response) (*http.Response, error) {
+func (a *Response) bufferUntilOutput(r *http.Response) (*http.Response, error) {
 	c := a.call
 	paused := c.HeaderTimer != nil && c.HeaderTimer.Stop()
 	if paused {
@@ -24,18 +24,18 @@ func (a *Response) hold(r *http.Response) (*http.Response, error) {
 	}
 	var timeUp <-chan time.Time
 	if a.first == nil && !c.BuffersUntilOutput {
-		timer := time.NewTimer(holdTime)
+		timer := time.NewTimer(maxHeaderDelay)
 		defer timer.Stop()
 		timeUp = timer.C
 	}
-	a.held = readAhead(r)
-	r = a.held.response
-	err := a.await(timeUp, a.look)
+	a.readAhead = readAhead(r)
+	r = a.readAhead.response
+	err := a.await(timeUp, a.inspect)
 	if err == nil && a.failure == nil {
-		a.source, a.call.Begun, r.Body = a.held, a.opened, a
+		a.source, a.call.Begun, r.Body = a.readAhead, a.opened, a
 		return r, nil
 	}
-	_ = a.held.Close() // The remainder of the stream is discarded.
+	_ = a.readAhead.Close() // The remainder of the stream is discarded.
 	if err != nil {
 		return nil, err
 	}
@@ -48,19 +48,19 @@ func (a *Response) hold(r *http.Response) (*http.Response, error) {
 
 // await buffers the stream until it has data that must go to the client, an event reports a failure, or timeUp fires.
 // It returns an error if the stream ends before that. inspect is called with the bytes as they arrive.
-func (a *Response) await(timeUp <-chan time.Time, look func(p []byte, last bool)) error {
-	body := a.held
+func (a *Response) await(timeUp <-chan time.Time, inspect func(p []byte, last bool)) error {
+	body := a.readAhead
 	for inTime := true; inTime && !a.isDecided() && body.err == nil; {
 		var data []byte
 		a.clock.start()
 		data, inTime = body.more(timeUp)
 		a.clock.stop()
-		look(data, body.err != nil)
-		a.due = a.due || len(body.held) > maxHeld
+		inspect(data, body.err != nil)
+		a.mustForward = a.mustForward || len(body.buffered) > maxBuffered
 	}
-	a.seen = len(body.held)
+	a.seen = len(body.buffered)
 	// A response can be empty. Its stream then ends right after the opening events.
-	a.due = a.due || a.opened && errors.Is(body.err, io.EOF)
+	a.mustForward = a.mustForward || a.opened && errors.Is(body.err, io.EOF)
 	if a.isDecided() || body.err == nil {
 		return nil
 	}
@@ -69,25 +69,25 @@ func (a *Response) await(timeUp <-chan time.Time, look func(p []byte, last bool)
 
 // isDecided reports whether the buffered bytes determine what the client gets: the stream, or an error response
 // instead.
-func (a *Response) isDecided() bool { return a.due || a.failure != nil }
+func (a *Response) isDecided() bool { return a.mustForward || a.failure != nil }
 
 // Pending reports whether another server's stream could still replace this stream, although its headers have been
 // released. That is possible while the client has been sent nothing but keep-alives, and only if the caller calls Await
 // before each Read.
 func (a *Response) Pending() bool {
-	if a.held == nil || !a.events || a.call.Failure != nil {
+	if a.readAhead == nil || !a.events || a.call.Failure != nil {
 		return false
 	}
 	onlyKeepAlives := !a.opened && len(a.splitter.Rest()) == 0
-	return !a.due || onlyKeepAlives
+	return !a.mustForward || onlyKeepAlives
 }
 
 // Await blocks until a Pending stream can be read without waiting. If the stream fails instead, Await returns an error
 // or sets Call.Failure, and Read then passes the failure on to the client.
 func (a *Response) Await() error {
-	if a.due && len(a.held.held) > 0 {
+	if a.mustForward && len(a.readAhead.buffered) > 0 {
 		return nil
 	}
-	a.due = false
-	return a.await(nil, a.lookOnBorrowedStack)
+	a.mustForward = false
+	return a.await(nil, a.inspectOnBorrowedStack)
 }

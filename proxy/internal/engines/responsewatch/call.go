@@ -64,8 +64,8 @@ type Call struct {
 func (c *Call) ReadBody(p *payload.Request) {
 	c.Streams, c.Background = p.Bool(payload.Stream), c.Stores && p.Bool(payload.Background)
 	c.MaxTokens = 0
-	for _, place := range c.Limits {
-		limit, _ := place.Int(p)
+	for _, limitField := range c.Limits {
+		limit, _ := limitField.Int(p)
 		c.MaxTokens = max(c.MaxTokens, limit)
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 // maxWholeResponse is the size of the largest non-streaming response that is checked for truncation before the client
 // gets the status.
-const maxWholeAnswer = 1 << 20
+const maxWholeResponse = 1 << 20
 
 var cutFailure = inference.Failure{
 	Status: http.StatusBadGateway, Code: "answer_cut", Message: "the engine stopped before the response was complete; send the request again",
@@ -22,26 +22,26 @@ var cutFailure = inference.Failure{
 
 // FailIfCut turns a response that an engine crash has truncated into a failure. It must be called before Follow.
 // hasCrashed is called if the engine aborts the response, and reports whether a crash is the cause.
-func (a *Response) FailIfCut(hasDied func() bool) {
+func (a *Response) FailIfCut(hasCrashed func() bool) {
 	if a.call.Work == inference.Generates && !a.call.Background {
-		a.hasDied = hasDied
+		a.hasCrashed = hasCrashed
 	}
 }
 
 // mayShowCut reports whether events may end a truncated response without an explicit abort. In Anthropic's API, vLLM
 // shows an abort only as a missing stop reason.
 func (a *Response) mayShowCut(events []byte) bool {
-	return a.hasDied != nil && a.call.LacksStopReason(events)
+	return a.hasCrashed != nil && a.call.LacksStopReason(events)
 }
 
 // isCutBy reports whether an event ends the response early because the engine has crashed.
 func (a *Response) isCutBy(data []byte) bool {
-	return a.hasDied != nil && (a.call.ShowsAbort(data) || a.call.LacksStopReason(data)) && a.hasDied()
+	return a.hasCrashed != nil && (a.call.ShowsAbort(data) || a.call.LacksStopReason(data)) && a.hasCrashed()
 }
 
 // readWhole buffers a non-streaming response, and replaces it with an error response if an engine crash truncated it.
 func (a *Response) readWhole(r *http.Response) error {
-	if a.hasDied == nil || a.events || r.ContentLength <= 0 || r.ContentLength > maxWholeAnswer {
+	if a.hasCrashed == nil || a.events || r.ContentLength <= 0 || r.ContentLength > maxWholeResponse {
 		return nil
 	}
 	whole := make([]byte, r.ContentLength)
@@ -50,7 +50,7 @@ func (a *Response) readWhole(r *http.Response) error {
 	if err != nil {
 		return err
 	}
-	if a.call.IsAbortedWhole(whole) && a.hasDied() {
+	if a.call.IsAbortedWhole(whole) && a.hasCrashed() {
 		whole = a.call.Dialect.Error(cutFailure, "")
 		r.StatusCode, r.ContentLength = cutFailure.Status, int64(len(whole))
 		r.Header.Del("Content-Length")

@@ -13,7 +13,7 @@ import (
 
 // inspect examines the next bytes of the response for output, failures and aborts. last is true if no more bytes
 // follow.
-func (a *Response) look(p []byte, last bool) {
+func (a *Response) inspect(p []byte, last bool) {
 	if a.events && !a.started {
 		failed := a.start(p)
 		if failed {
@@ -40,8 +40,8 @@ func (a *Response) look(p []byte, last bool) {
 // inspectOnBorrowedStack runs inspect on another goroutine's stack. It is used for a stream's first events, if they
 // arrive after the headers were released. Unlike later tokens, these events are parsed, which would double the stack of
 // the stream's goroutine.
-func (a *Response) lookOnBorrowedStack(p []byte, last bool) {
-	smallstack.Borrow(func() { a.look(p, last) })
+func (a *Response) inspectOnBorrowedStack(p []byte, last bool) {
+	smallstack.Borrow(func() { a.inspect(p, last) })
 }
 
 // start checks whether the first bytes of a stream are really server-sent events, and reports whether they are a bare
@@ -53,7 +53,7 @@ func (a *Response) start(p []byte) (failed bool) {
 		return false
 	}
 	failed = gjson.ValidBytes(p) && a.note("", p) == inference.Failed
-	a.events, a.awaited, a.due = false, false, true
+	a.events, a.awaitsFirstEvent, a.mustForward = false, false, true
 	a.clock.set(nil)
 	return failed
 }
@@ -98,7 +98,7 @@ func (a *Response) event(e sse.Event) inference.EventKind {
 // ends a /v1/responses stream with the code server_error whatever the reason, and turning that into status 500 would
 // make clients retry. The result is false if there is a fallback, so that this uncertainty does not keep the request
 // from a backend that can serve it.
-func (a *Response) mayBeRefusal(f *inference.Failure) bool {
+func (a *Response) mayBeClientError(f *inference.Failure) bool {
 	return !a.call.HasFallback && a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
 }
 
@@ -120,8 +120,8 @@ func (a *Response) note(name string, data []byte) inference.EventKind {
 		a.noteAbort()
 	}
 	switch {
-	case a.due:
-	case failure != nil && !failure.ByClient() && !a.mayBeRefusal(failure):
+	case a.mustForward:
+	case failure != nil && !failure.ByClient() && !a.mayBeClientError(failure):
 		a.failure = bytes.Clone(data)
 		if !gjson.GetBytes(data, "error").Exists() {
 			a.failure = c.Dialect.Error(*failure, "")
@@ -130,10 +130,10 @@ func (a *Response) note(name string, data []byte) inference.EventKind {
 	default:
 		// Forward the opening event of a background job immediately, because the client needs the ID in that event to
 		// cancel the job.
-		a.due = kind != inference.Opening || c.Background
+		a.mustForward = kind != inference.Opening || c.Background
 	}
 	a.opened = a.opened || kind != inference.KeepAlive
-	a.awaited = a.awaited && kind == inference.KeepAlive
+	a.awaitsFirstEvent = a.awaitsFirstEvent && kind == inference.KeepAlive
 	a.output = a.output || kind == inference.Output
 	return kind
 }

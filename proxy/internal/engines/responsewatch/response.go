@@ -74,14 +74,14 @@ type Response struct {
 	seen int
 	// readAhead buffers the start of a stream that was inspected before its headers were released. It is nil if the
 	// headers were not delayed.
-	held *ahead
+	readAhead *readAheadBody
 	// mustForward is true once the buffered bytes must go to the client. failure is the body of the error response, if
 	// an error arrived before that.
-	due     bool
-	failure []byte
+	mustForward bool
+	failure     []byte
 	// awaitsFirstEvent is true while the stream has had no event other than keep-alives, so that ending now would be a
 	// failure.
-	awaited bool
+	awaitsFirstEvent bool
 	// started is true once the stream's first bytes have arrived, opened after the first event other than a keep-alive,
 	// and output after the first token.
 	started, opened, output bool
@@ -90,8 +90,8 @@ type Response struct {
 	finder  inference.AbortFinder
 	// hasCrashed is the callback that was passed to FailIfCut, or nil. isCut is true if the next bytes would end a
 	// truncated response as if it were complete.
-	hasDied func() bool
-	isCut   bool
+	hasCrashed func() bool
+	isCut      bool
 }
 
 // Begin prepares to inspect one server's response, and is called for each server that gets the request. The caller
@@ -123,7 +123,7 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 
 // Follow takes the result of sending the request, and returns the response and error that the caller must use instead.
 // If delayHeaders is true, Follow waits for a stream to begin, so that an early failure can become an error response.
-func (a *Response) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
+func (a *Response) Follow(r *http.Response, err error, delayHeaders bool) (*http.Response, error) {
 	a.clock.stop()
 	if err != nil {
 		return nil, cmp.Or(context.Cause(a.ctx), err)
@@ -144,15 +144,15 @@ func (a *Response) Follow(r *http.Response, err error, hold bool) (*http.Respons
 	case a.clock.limit == nil:
 		a.clock.set(a.first)
 	}
-	a.awaited = a.events && hold && a.call.Known()
+	a.awaitsFirstEvent = a.events && delayHeaders && a.call.Known()
 	canTimeOut := a.events && a.clock.cancel != nil
-	if a.awaited || canTimeOut {
+	if a.awaitsFirstEvent || canTimeOut {
 		sse.DropLength(r) // Drop Content-Length, because the proxy may append an error event.
 	}
-	if a.awaited {
-		return a.hold(r)
+	if a.awaitsFirstEvent {
+		return a.bufferUntilOutput(r)
 	}
-	r.Body, a.due = a, true
+	r.Body, a.mustForward = a, true
 	return r, nil
 }
 
@@ -179,9 +179,9 @@ func (a *Response) Read(p []byte) (int, error) {
 	seen := min(n, a.seen)
 	a.seen -= seen
 	if isBeforeOutput := a.events && !a.output && n > seen; isBeforeOutput {
-		a.lookOnBorrowedStack(p[seen:n], err != nil)
+		a.inspectOnBorrowedStack(p[seen:n], err != nil)
 	} else {
-		a.look(p[seen:n], err != nil)
+		a.inspect(p[seen:n], err != nil)
 	}
 	switch {
 	case a.isCut:
@@ -197,7 +197,7 @@ func (a *Response) Read(p []byte) (int, error) {
 			a.end(*i.Failure)
 			return n, nil
 		}
-	case a.awaited:
+	case a.awaitsFirstEvent:
 		a.end(inference.Failure{Status: http.StatusBadGateway, Code: "no_event", Message: ErrNoEvent.Error()})
 		if a.observer != nil {
 			a.observer.Failed(a.call.Failure)

@@ -89,17 +89,17 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 		"a client's error":     {script: []any{refused, done}, notes: "400"},
 		"an error after role":  {script: []any{role + failed + done}, status: 500, body: broken, notes: "500"},
 		"an error after token": {script: []any{token, token, failed, done}, notes: "worked 500"},
-		"a late error":         {script: []any{time.Minute, failed}, headers: holdTime, notes: "500"},
+		"a late error":         {script: []any{time.Minute, failed}, headers: maxHeaderDelay, notes: "500"},
 		"a comment":            {script: []any{s, comment, s, failed}, headers: s, notes: "500"},
 		"a bare comment":       {script: []any{s, ":\n", time.Minute, token}, headers: s, notes: "worked"},
 		"no event":             {script: []any{s}, headers: s, err: ErrNoEvent.Error()},
-		"no event, late":       {script: []any{time.Minute}, headers: holdTime, body: noEvent, notes: "502"},
+		"no event, late":       {script: []any{time.Minute}, headers: maxHeaderDelay, body: noEvent, notes: "502"},
 		"only a comment":       {script: []any{comment}, body: comment + noEvent, notes: "502"},
 		"lines of JSON":        {script: []any{s, `{"text":"a"}` + "\n", s, `{"text":"b"}` + "\n"}, headers: s, notes: "worked"},
 		"a bare error":         {script: []any{broken + "\n"}, status: 500, body: broken + "\n", notes: "500"},
 		"space, then an error": {script: []any{" \n", s, failed}, headers: s, status: 500, body: broken, notes: "500"},
 		"half an event":        {script: []any{token[:20], io.ErrUnexpectedEOF}, err: ErrNoEvent.Error()},
-		"a huge first event":   {script: []any{"data: " + strings.Repeat("x", 2*maxHeld), time.Minute, "\n\n"}, notes: "worked"},
+		"a huge first event":   {script: []any{"data: " + strings.Repeat("x", 2*maxBuffered), time.Minute, "\n\n"}, notes: "worked"},
 
 		"tokens in time":    {script: []any{role, 9 * s, token, 2 * s, token, 2 * s, done}, timeouts: limits, headers: 9 * s, notes: "worked"},
 		"no token":          {script: []any{role, time.Hour}, timeouts: limits, headers: 10 * s, err: "timeouts.firstToken"},
@@ -111,7 +111,7 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 		"no further token": {
 			script: []any{token, 2 * s, comment, 2 * s, token}, timeouts: limits, body: token + comment + "betweenTokens_timeout", notes: "worked stalled",
 		},
-		"a long prompt": {script: []any{time.Hour, token}, timeouts: balancing.Timeouts{BetweenTokens: s}, headers: holdTime, notes: "worked"},
+		"a long prompt": {script: []any{time.Hour, token}, timeouts: balancing.Timeouts{BetweenTokens: s}, headers: maxHeaderDelay, notes: "worked"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

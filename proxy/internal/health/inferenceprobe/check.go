@@ -62,8 +62,8 @@ type ResultWithStatus struct {
 
 // isUnreachedByProxy reports whether an intermediate proxy, such as a service mesh sidecar, could not connect to the
 // server. That proxy accepts all connections itself, and can take longer than the check's timeout to give up.
-func (v ResultWithStatus) isUnreachedByProxy() bool {
-	return v.Result == Unavailable && (v.Status == http.StatusBadGateway || v.Status == http.StatusServiceUnavailable)
+func (s ResultWithStatus) isUnreachedByProxy() bool {
+	return s.Result == Unavailable && (s.Status == http.StatusBadGateway || s.Status == http.StatusServiceUnavailable)
 }
 
 // threshold is the number of consecutive checks that must fail before a failure is reported. The first late check only
@@ -97,7 +97,7 @@ type Check struct {
 	form atomic.Int32
 	// passesWhenBusy is true if the engine passes the check whenever it produces output for any request, as SGLang
 	// does. A late response then means that the engine is silent.
-	judgesItself atomic.Bool
+	passesWhenBusy atomic.Bool
 
 	verdict ResultWithStatus
 	// decided is when the last check finished.
@@ -139,7 +139,7 @@ type finding struct {
 func (c *Check) examine(ctx context.Context) finding {
 	v, late := c.ask(ctx)
 	if v == (ResultWithStatus{Busy, http.StatusServiceUnavailable}) {
-		isFrozen := c.standsStill(ctx)
+		isFrozen := c.countersAreUnchanged(ctx)
 		if isFrozen {
 			return finding{ResultWithStatus: ResultWithStatus{Silent, v.Status}}
 		}
@@ -151,7 +151,7 @@ func (c *Check) examine(ctx context.Context) finding {
 		return finding{ResultWithStatus: ResultWithStatus{Result: Unavailable}}
 	}
 	silent := finding{ResultWithStatus: ResultWithStatus{Result: Silent}}
-	if c.judgesItself.Load() {
+	if c.passesWhenBusy.Load() {
 		return silent
 	}
 	before, now := c.counters, c.readProgress(ctx)
@@ -166,7 +166,7 @@ func (c *Check) examine(ctx context.Context) finding {
 // countersAreUnchanged reports whether the engine has progress counters, and they are the same as at the last reading.
 // It is used after a 503, because vLLM's HTTP server reports a full queue by itself, and a frozen engine's queue soon
 // fills up. A 429 proves less: it can come from a rate limiter in front of an idle engine.
-func (c *Check) standsStill(ctx context.Context) bool {
+func (c *Check) countersAreUnchanged(ctx context.Context) bool {
 	before := c.counters
 	c.counters = c.readProgress(ctx).counters
 	return before != "" && before == c.counters
@@ -176,7 +176,7 @@ func (c *Check) standsStill(ctx context.Context) bool {
 type request struct {
 	sent   time.Time
 	cancel context.CancelFunc
-	answer chan ResultWithStatus
+	result chan ResultWithStatus
 }
 
 // ask requests a token, and waits up to the timeout for this request or the oldest open request to finish. If the
@@ -184,7 +184,7 @@ type request struct {
 func (c *Check) ask(ctx context.Context) (v ResultWithStatus, late bool) {
 	ctx, cancel := context.WithCancel(ctx)
 	r := &request{time.Now(), cancel, make(chan ResultWithStatus, 1)}
-	go func() { r.answer <- c.requestToken(ctx) }()
+	go func() { r.result <- c.requestToken(ctx) }()
 	defer func() {
 		if c.oldest != r {
 			cancel()
@@ -194,10 +194,10 @@ func (c *Check) ask(ctx context.Context) (v ResultWithStatus, late bool) {
 	for {
 		var earlier chan ResultWithStatus
 		if c.oldest != nil {
-			earlier = c.oldest.answer
+			earlier = c.oldest.result
 		}
 		select {
-		case v := <-r.answer:
+		case v := <-r.result:
 			return v, false
 		case v := <-earlier:
 			c.dropOldest()

@@ -84,16 +84,16 @@ func (e *engine) HasRequestWithoutOutput(before time.Time) (owes bool) {
 }
 
 func (e *engine) Send(r *http.Request) (*http.Response, error) {
-	answer := ""
+	httpResponse := ""
 	if e.Accepts(r.Context()) {
-		answer = e.answer(r)
+		httpResponse = e.answer(r)
 	}
-	if answer == "" {
+	if httpResponse == "" {
 		<-r.Context().Done()
 		return nil, errors.New("no answer")
 	}
-	response := &http.Response{Body: io.NopCloser(strings.NewReader(answer[3:]))}
-	_, err := fmt.Sscan(answer[:3], &response.StatusCode)
+	response := &http.Response{Body: io.NopCloser(strings.NewReader(httpResponse[3:]))}
+	_, err := fmt.Sscan(httpResponse[:3], &response.StatusCode)
 	return response, err
 }
 

@@ -51,7 +51,7 @@ func (c *Check) askSGLangRank(ctx context.Context) (v ResultWithStatus, canTell 
 	if counters == "" {
 		return ResultWithStatus{}, false
 	}
-	v = c.judge(c.exchange(ctx, "/generate", fmt.Appendf(nil, sglangRankCheck, c.Rank.Local)))
+	v = c.classify(c.exchange(ctx, "/generate", fmt.Appendf(nil, sglangRankCheck, c.Rank.Local)))
 	return v, v.Result != Refused
 }
 

@@ -48,12 +48,12 @@ func (c *Check) requestToken(ctx context.Context) ResultWithStatus {
 	first := gjson.GetBytes(models, "data.0")
 	isSGLang := first.Get("owned_by").Str == "sglang"
 	if isSGLang && c.Rank != nil {
-		c.judgesItself.Store(false)
+		c.passesWhenBusy.Store(false)
 		if v, canTell := c.askSGLangRank(ctx); canTell {
 			return v
 		}
 	}
-	c.judgesItself.Store(isSGLang)
+	c.passesWhenBusy.Store(isSGLang)
 	if isSGLang {
 		return c.askSGLang(ctx)
 	}
@@ -71,7 +71,7 @@ func (c *Check) askSGLang(ctx context.Context) ResultWithStatus {
 	if err == nil && status == http.StatusServiceUnavailable && time.Since(sent) >= sglangWait {
 		return ResultWithStatus{Silent, status}
 	}
-	return c.judge(status, body, err)
+	return c.classify(status, body, err)
 }
 
 // tryForms sends the requests in forms until the server serves a request, or turns out to be busy or unavailable. It
@@ -100,10 +100,10 @@ func (c *Check) tryForm(ctx context.Context, index int, model string) ResultWith
 		request["model"] = model
 	}
 	body, _ := json.Marshal(request) //nolint:errchkjson // It has only strings and numbers.
-	return c.judge(c.exchange(ctx, forms[index].path, body))
+	return c.classify(c.exchange(ctx, forms[index].path, body))
 }
 
-func (c *Check) judge(status int, body []byte, err error) ResultWithStatus {
+func (c *Check) classify(status int, body []byte, err error) ResultWithStatus {
 	if err != nil {
 		return ResultWithStatus{Result: Unavailable}
 	}
@@ -145,11 +145,11 @@ func (c *Check) exchange(ctx context.Context, path string, body []byte) (status 
 	if body != nil && c.Rank != nil {
 		r.Header.Set(balancing.RankHeader, strconv.Itoa(c.Rank.Local))
 	}
-	answer, err := c.Server.Send(r)
+	httpResponse, err := c.Server.Send(r)
 	if err != nil {
 		return 0, nil, err
 	}
-	defer answer.Body.Close()
-	response, err = io.ReadAll(io.LimitReader(answer.Body, maxBody))
-	return answer.StatusCode, response, err
+	defer httpResponse.Body.Close()
+	response, err = io.ReadAll(io.LimitReader(httpResponse.Body, maxBody))
+	return httpResponse.StatusCode, response, err
 }

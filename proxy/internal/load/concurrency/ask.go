@@ -14,7 +14,7 @@ const (
 	askTimeout = 3 * time.Second
 	// maxResponseSize limits how much of an engine's response is read. It is large enough for the metrics of a vLLM
 	// with dozens of data-parallel ranks.
-	maxAnswer = 4 << 20
+	maxResponseSize = 4 << 20
 )
 
 // Sender sends HTTP requests to one engine.
@@ -35,7 +35,7 @@ type Asker struct {
 // Ask polls the engine and returns the signal (the endpoint) that responded, the parsed reading and the raw response.
 // It tries only the signal that worked last time, or all known signals if none did. The returned signal is nil if no
 // response states the engine's size.
-func (a *Asker) Ask(ctx context.Context, to Sender) (_ *loadmetrics.Signal, _ loadmetrics.Reading, answer []byte) {
+func (a *Asker) Ask(ctx context.Context, to Sender) (_ *loadmetrics.Signal, _ loadmetrics.Reading, responseBody []byte) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	a.seemsBroken = false
@@ -44,10 +44,10 @@ func (a *Asker) Ask(ctx context.Context, to Sender) (_ *loadmetrics.Signal, _ lo
 		signals = []loadmetrics.Signal{*a.signal}
 	}
 	for _, signal := range signals {
-		answer = a.get(ctx, to, signal.Path)
-		if reading := signal.Read(answer); reading.Size.IsKnown() {
+		responseBody = a.get(ctx, to, signal.Path)
+		if reading := signal.Read(responseBody); reading.Size.IsKnown() {
 			a.signal = &signal
-			return a.signal, reading, answer
+			return a.signal, reading, responseBody
 		}
 	}
 	a.signal = nil
@@ -67,7 +67,7 @@ func (a *Asker) get(ctx context.Context, to Sender, path string) []byte {
 		return nil
 	}
 	defer response.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(response.Body, maxAnswer))
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponseSize))
 	isServerError := response.StatusCode >= http.StatusInternalServerError && response.StatusCode != http.StatusNotImplemented
 	if err != nil || isServerError {
 		a.seemsBroken = true

@@ -40,7 +40,7 @@ const (
 	calmSeconds = 10
 	// backlogReadings is roughly how many readings with waiting requests are averaged to decide what the engine is busy
 	// with. They must span a long prompt, whose tokens the engine counts only when it has finished the prompt.
-	jamReadings = 16
+	backlogReadings = 16
 	// fullCache is the threshold for cacheNeed at which the KV cache counts as the bottleneck, even while the engine
 	// mostly processes prompts.
 	fullCache = 0.8
@@ -57,9 +57,9 @@ type Estimate struct {
 	step int
 	// backlogStreak counts the consecutive readings in which requests waited in the engine. secondsUntilReset counts
 	// down to when the slots return to their usual number.
-	jammed, restless int
+	backlogStreak, secondsUntilReset int
 	// backlogTokens holds decaying sums of the input and output tokens of the readings in which requests waited.
-	jam sample
+	backlogTokens sample
 	// cacheNeed is the fraction of the KV cache that would be full with one more sequence, as a decaying maximum over
 	// the readings in which requests waited. It is a maximum because a single reading can fall between the end of one
 	// sequence and the start of the next.
@@ -79,14 +79,14 @@ func (e *Estimate) Size() demand.Size { return e.group.sizeOf(e.stated) }
 // setStated records the size that an engine reports or is assumed to have, and resets the slots if that changes the
 // stated size. Only a size that the engine reports overrides the flag, because SGLang lowers the value of its flag to
 // what its memory allows.
-func (e *Estimate) state(size demand.Size) {
+func (e *Estimate) setStated(size demand.Size) {
 	contradictsFlag := size.Origin == demand.Reported && size.Slots != e.flag.Slots
 	if e.flag.IsKnown() && !contradictsFlag {
 		size = e.flag
 	}
 	if size != e.stated {
-		e.group.state(size)
-		e.stated, e.slots = size, e.group.roomOf(size)
+		e.group.setStated(size)
+		e.stated, e.slots = size, e.group.usualSlots(size)
 	}
 }
 
@@ -101,9 +101,9 @@ func ceiling(stated demand.Size) int {
 
 // add adapts the slots to the next reading. wantsMore is true if the queue could use more slots on this server.
 // queuesRequests is true if the server's prompt window is keeping requests in the proxy's queue.
-func (e *Estimate) add(r loadmetrics.Reading, wantsMore, holdsRequests bool) {
+func (e *Estimate) add(r loadmetrics.Reading, wantsMore, queuesRequests bool) {
 	before, last := e.slots, e.last
-	e.state(r.Size)
+	e.setStated(r.Size)
 	e.last = &r
 	if last == nil {
 		last = &r
@@ -114,14 +114,14 @@ func (e *Estimate) add(r loadmetrics.Reading, wantsMore, holdsRequests bool) {
 	did := sampleOf(r, *last)
 	switch {
 	case r.Waiting > 0:
-		e.followJam(r, did)
+		e.adaptToBacklog(r, did)
 	case wantsMore || r.Running >= e.slots:
 		e.grow()
 	default:
 		e.calmDown()
 	}
 	e.slots = min(max(1, e.slots, r.Running), ceiling(e.stated))
-	if holdsRequests {
+	if queuesRequests {
 		did.withWaiting = 1 // Without the window, the queued requests would be waiting in the engine.
 	}
 	e.group.add(did)
@@ -135,15 +135,15 @@ func (e *Estimate) addIdle() {
 
 // adaptToBacklog handles a reading in which requests wait in the engine. Once the backlog has lasted for fullReadings,
 // it sets the slots closer to the number of running sequences, unless the engine is only busy processing prompts.
-func (e *Estimate) followJam(r loadmetrics.Reading, did sample) {
-	e.jammed, e.step, e.restless = e.jammed+1, 0, calmSeconds
-	e.jam.input += did.input - e.jam.input/jamReadings
-	e.jam.output += did.output - e.jam.output/jamReadings
+func (e *Estimate) adaptToBacklog(r loadmetrics.Reading, did sample) {
+	e.backlogStreak, e.step, e.secondsUntilReset = e.backlogStreak+1, 0, calmSeconds
+	e.backlogTokens.input += did.input - e.backlogTokens.input/backlogReadings
+	e.backlogTokens.output += did.output - e.backlogTokens.output/backlogReadings
 	withOneMore := r.Cache + r.Cache/float64(max(1, r.Running))
-	e.cacheNeed = max(withOneMore, e.cacheNeed-e.cacheNeed/jamReadings)
+	e.cacheNeed = max(withOneMore, e.cacheNeed-e.cacheNeed/backlogReadings)
 	switch {
-	case e.jammed < fullReadings:
-	case e.jam.isMostlyPrompts() && e.cacheNeed < fullCache:
+	case e.backlogStreak < fullReadings:
+	case e.backlogTokens.isMostlyPrompts() && e.cacheNeed < fullCache:
 		e.slots = max(e.slots, e.stated.Slots)
 	default:
 		// One reading at most halves the number of sequences in the engine. Requests that finish within one step rarely
@@ -153,14 +153,14 @@ func (e *Estimate) followJam(r loadmetrics.Reading, did sample) {
 }
 
 func (e *Estimate) grow() {
-	e.jammed, e.restless = 0, calmSeconds
+	e.backlogStreak, e.secondsUntilReset = 0, calmSeconds
 	e.step = min(e.slots, max(1, e.slots/firstStepDivisor, 2*e.step))
 	e.slots += e.step
 }
 
 func (e *Estimate) calmDown() {
-	e.jammed, e.step, e.restless = 0, 0, max(0, e.restless-1)
-	if e.restless == 0 {
-		e.slots, e.jam, e.cacheNeed = e.group.roomOf(e.stated), sample{}, 0
+	e.backlogStreak, e.step, e.secondsUntilReset = 0, 0, max(0, e.secondsUntilReset-1)
+	if e.secondsUntilReset == 0 {
+		e.slots, e.backlogTokens, e.cacheNeed = e.group.usualSlots(e.stated), sample{}, 0
 	}
 }

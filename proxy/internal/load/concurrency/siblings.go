@@ -47,7 +47,7 @@ func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 	g.mu.Lock()
 	e := &Estimate{group: g, flag: flag, stated: g.stated, window: window{byEngine: FirstWindow}}
 	g.mu.Unlock()
-	e.slots = g.roomOf(e.stated)
+	e.slots = g.usualSlots(e.stated)
 	return e
 }
 
@@ -56,8 +56,8 @@ type group struct {
 	mu sync.Mutex
 	// stated is the size that a server of the group stated most recently. mostRunning is the highest number of
 	// sequences that a single server has run.
-	stated demand.Size
-	most   int
+	stated      demand.Size
+	mostRunning int
 	// watched is the last time at which the group had a server.
 	watched time.Time
 
@@ -85,11 +85,11 @@ func (g *group) isAbandoned() bool {
 	return time.Since(g.watched) > endSeconds*time.Second
 }
 
-func (g *group) state(size demand.Size) {
+func (g *group) setStated(size demand.Size) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if size.IsKnown() && size != g.stated {
-		g.stated, g.most = size, 0
+		g.stated, g.mostRunning = size, 0
 	}
 }
 
@@ -107,7 +107,7 @@ func (g *group) sizeOf(stated demand.Size) demand.Size {
 
 // usualSlots returns the slots of a server in which no requests are waiting. That is the server's reported size, unless
 // prompt processing was the bottleneck when that size was measured. In that case, it is the stated size.
-func (g *group) roomOf(stated demand.Size) int {
+func (g *group) usualSlots(stated demand.Size) int {
 	if size := g.sizeOf(stated); size.Traffic.Prompt <= promptsPerOutput {
 		return size.Slots
 	}
@@ -117,7 +117,7 @@ func (g *group) roomOf(stated demand.Size) int {
 // upperBound returns the stated size. If the stated size is only a default and a server has run more sequences, it
 // returns that observed number, up to the ceiling.
 func (g *group) upperBound(stated demand.Size) demand.Size {
-	if most := min(g.most, ceiling(stated)); most > stated.Slots {
+	if most := min(g.mostRunning, ceiling(stated)); most > stated.Slots {
 		return demand.Size{Slots: most, Origin: demand.Measured}
 	}
 	return stated
@@ -129,7 +129,7 @@ func (g *group) inherit(size demand.Size) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if size.IsKnown() && !g.full.IsKnown() {
-		g.full, g.most = size, max(g.most, size.Slots)
+		g.full, g.mostRunning = size, max(g.mostRunning, size.Slots)
 		g.fit()
 	}
 }
@@ -145,7 +145,7 @@ func (g *group) add(s sample) {
 		}
 		g.next, g.nextSecond = sample{}, second
 	}
-	g.next, g.most = sum(g.next, s), max(g.most, s.running)
+	g.next, g.mostRunning = sum(g.next, s), max(g.mostRunning, s.running)
 }
 
 func (g *group) addSecond(s sample) {

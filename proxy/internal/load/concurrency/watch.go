@@ -118,13 +118,13 @@ func (w *watcher) isDue() bool {
 // second.
 func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 	hadSignal := w.signal != nil
-	var answer []byte
-	_, w.last, answer = w.Ask(ctx, w.port)
+	var responseBody []byte
+	_, w.last, responseBody = w.Ask(ctx, w.port)
 	w.asked = time.Now()
 	switch {
 	case w.signal != nil:
 		w.pause = restInterval
-		w.addReadings(answer, isRegular)
+		w.addReadings(responseBody, isRegular)
 	case hadSignal:
 		w.pause = interval // A single failure leaves the windows in place, because removing them would let a whole backlog into the engine.
 	default:
@@ -133,7 +133,7 @@ func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 		for _, s := range w.servers {
 			s.SetWindow(0)
 			if worksWithoutSignal || !s.Estimate.stated.IsKnown() {
-				s.Estimate.state(demand.Guess)
+				s.Estimate.setStated(demand.Guess)
 			}
 		}
 	}
@@ -142,19 +142,19 @@ func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 
 // addReadings passes each server its part of the engine's last response. A rank that the response does not list
 // separately gets an equal part of the total.
-func (w *watcher) addReadings(answer []byte, isRegular bool) {
+func (w *watcher) addReadings(responseBody []byte, isRegular bool) {
 	var parts map[int][]byte
 	if len(w.servers) > 1 && w.signal.ByRank != nil {
-		parts = w.signal.ByRank(answer)
+		parts = w.signal.ByRank(responseBody)
 	}
 	for _, s := range w.servers {
 		reading := w.last.Part(len(w.servers))
 		if len(parts) > 1 && parts[s.Rank] != nil {
 			reading = w.signal.Read(parts[s.Rank])
 		}
-		holdsRequests := s.Estimate.window.add(reading, s)
+		queuesRequests := s.Estimate.window.add(reading, s)
 		if isRegular {
-			s.Estimate.add(reading, s.WantsMore(), holdsRequests)
+			s.Estimate.add(reading, s.WantsMore(), queuesRequests)
 		}
 	}
 }

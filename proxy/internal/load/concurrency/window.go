@@ -23,7 +23,7 @@ const (
 	followSeconds = 3
 	// maxGrowthFactor limits the factor by which one measurement can make a window jump. The engine counts a long
 	// prompt all at once when it finishes the prompt, which overstates its speed.
-	maxLeap = 4
+	maxGrowthFactor = 4
 	// minMeasurement is the minimum duration of a speed measurement. Without it, the work of a whole engine step could
 	// be divided by the short time between two close readings.
 	minMeasurement = 400 * time.Millisecond
@@ -67,7 +67,7 @@ func countsPrompts(r loadmetrics.Reading) bool {
 
 // add updates the window from the next reading and sets it on the server. It reports whether the window has kept
 // requests waiting in the proxy's queue.
-func (w *window) add(r loadmetrics.Reading, s Server) (holdsRequests bool) {
+func (w *window) add(r loadmetrics.Reading, s Server) (queuesRequests bool) {
 	if !countsPrompts(r) {
 		s.SetWindow(0)
 		return false
@@ -119,6 +119,6 @@ func (w *window) follow(r loadmetrics.Reading, seconds float64) {
 	approach(&w.byEngine, byEngine)
 	approach(&w.byOwnCount, windowSeconds*m.begunSize/seconds)
 	if r.Waiting == 0 {
-		w.byEngine = max(w.byEngine, min(byEngine, maxLeap*max(w.byEngine, FirstWindow)))
+		w.byEngine = max(w.byEngine, min(byEngine, maxGrowthFactor*max(w.byEngine, FirstWindow)))
 	}
 }

@@ -25,16 +25,16 @@ func New(policies *account.Policies) middleware.Func {
 		receivers := namespaces(t)
 		tokens := newTokenRule(policies, ofRoute, receivers, t)
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			err := admit(req, ofRoute, r)
+			err := authenticate(req, ofRoute, r)
 			if errors.Is(err, account.ErrNotAllowed) {
-				return answerOutsider(req, r, err)
+				return respondToUnauthorized(req, r, err)
 			}
 			if err != nil {
 				return nil, err
 			}
 			req.Client.UserHeaders = append(req.Client.UserHeaders, userHeaders...)
 			owners, accounts := policies.Owners(), req.Client.Accounts
-			if len(owners) == 0 && accounts.Verified().Client == "" && !tokens.guardsForeign(req) {
+			if len(owners) == 0 && accounts.Verified().Client == "" && !tokens.removesForeign(req) {
 				return next(req, attempt, r)
 			}
 			protocol := account.KeyProtocol(r.Header)
@@ -59,29 +59,29 @@ func New(policies *account.Policies) middleware.Func {
 
 // authenticate looks up the client's account under each policy and stores the accounts in req. If the client is
 // rejected, it returns the error for the response.
-func admit(req *request.Request, policies []*account.Policy, r *http.Request) error {
+func authenticate(req *request.Request, policies []*account.Policy, r *http.Request) error {
 	accounts, err := req.AccountsUnder(policies, r)
 	req.Client.Accounts = accounts
 	if err == nil || errors.Is(err, account.ErrNotAllowed) {
 		return err
 	}
-	refusal, isRefusal := errors.AsType[*account.Refusal](err)
-	if !isRefusal {
+	rejection, isRejection := errors.AsType[*account.Refusal](err)
+	if !isRejection {
 		return request.ErrClosed.Because(err)
 	}
-	if refusal.IsAboutUser() {
-		return &request.Error{Status: http.StatusBadRequest, Code: refusal.Code, Message: refusal.Message, Format: request.API}
+	if rejection.IsAboutUser() {
+		return &request.Error{Status: http.StatusBadRequest, Code: rejection.Code, Message: rejection.Message, Format: request.API}
 	}
 	account.Account{Policy: policies[len(accounts)]}.Count(account.Unauthorized)
 	return &request.Error{
-		Status: http.StatusUnauthorized, Code: refusal.Code, Message: refusal.Message, Format: request.API,
+		Status: http.StatusUnauthorized, Code: rejection.Code, Message: rejection.Message, Format: request.API,
 		Header: http.Header{"Www-Authenticate": {"Bearer"}},
 	}
 }
 
 // respondToUnauthorized responds to a client that may not use the route as if the route did not exist. No later
 // middleware sees the request, not even a plugin.
-func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.Response, error) {
+func respondToUnauthorized(req *request.Request, r *http.Request, reason error) (*http.Response, error) {
 	if forHost := req.Attempt.RespondForHost; forHost != nil {
 		return forHost() // The response shows that the host has no model for this client.
 	}

@@ -28,13 +28,13 @@ func newTokenRule(all *account.Policies, ofRoute []*account.Policy, receivers []
 // removesForeign reports whether tokens that belong to the policies of other routes are removed too. Any team can name
 // any issuer and audience in a policy, and could thereby strip the tokens from an application that validates them
 // itself. So this applies only to routes that a client can reach by a model's name.
-func (rule tokenRule) guardsForeign(req *request.Request) bool {
+func (rule tokenRule) removesForeign(req *request.Request) bool {
 	return (rule.toModel || req.Model.SelectsRoute) && len(rule.all.TokenOwners()) > 0
 }
 
 func (rule tokenRule) removes(req *request.Request, credential string) bool {
 	hasIssuers := slices.ContainsFunc(rule.ofRoute, func(p *account.Policy) bool { return len(p.Issuers) > 0 })
-	if !hasIssuers && !rule.guardsForeign(req) || !oidc.IsToken(credential) {
+	if !hasIssuers && !rule.removesForeign(req) || !oidc.IsToken(credential) {
 		return false
 	}
 	t, err := oidc.Parse(credential)
@@ -50,5 +50,5 @@ func (rule tokenRule) removes(req *request.Request, credential string) bool {
 		// policy's own namespace.
 		return len(rule.all.TokenOwners().Of(t)) > 0
 	}
-	return rule.guardsForeign(req) && rule.all.TokenOwners().Foreign(t, rule.receivers)
+	return rule.removesForeign(req) && rule.all.TokenOwners().Foreign(t, rule.receivers)
 }

@@ -40,13 +40,13 @@ func New(policies *account.Policies, l *ledger.Ledger, registry prometheus.Regis
 }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(c *request.Config) middleware.Func {
+func (m *Middleware) Configure(c *request.Config) middleware.Func {
 	rules, claims := map[string]*spending.Rules{}, spending.UserClaims{}
 	for _, f := range c.Table.Filters {
 		if f.Name != knownfilters.TokenPolicy {
 			continue
 		}
-		p := l.policies.Of(f)
+		p := m.policies.Of(f)
 		if p.Spending != nil {
 			rules[p.Name] = p.Spending
 		}
@@ -56,25 +56,25 @@ func (l *Middleware) Configure(c *request.Config) middleware.Func {
 			}
 		}
 	}
-	l.ledger.SetUserClaims(claims)
-	if !maps.Equal(l.rules, rules) {
-		l.rules = rules
-		l.ledger.Configure(rules)
+	m.ledger.SetUserClaims(claims)
+	if !maps.Equal(m.rules, rules) {
+		m.rules = rules
+		m.ledger.Configure(rules)
 	}
-	return l.wrap
+	return m.wrap
 }
 
-func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+func (m *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
 	hasBudget := false
 	for _, f := range t.Filters(knownfilters.TokenPolicy) {
-		hasBudget = hasBudget || l.policies.Of(f).Spending.HasAnyBudget()
+		hasBudget = hasBudget || m.policies.Of(f).Spending.HasAnyBudget()
 	}
 	if !hasBudget {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		if mayRunModel(attempt, r) {
-			if err := l.check(req); err != nil {
+			if err := m.check(req); err != nil {
 				return nil, err
 			}
 		}
@@ -91,17 +91,17 @@ func mayRunModel(attempt *request.Attempt, r *http.Request) bool {
 
 // check returns an error if the client or the user has spent an enforced budget. It checks the client's budgets under
 // all policies first, because raising the user's budget would not help while one of the client's budgets is spent.
-func (l *Middleware) check(req *request.Request) error {
+func (m *Middleware) check(req *request.Request) error {
 	for _, a := range req.Client.Accounts {
 		if limit := a.Budget(); limit != nil && !req.WasCheckedBy(a) {
-			if err := l.checkBudget(req, a, limit, a.InLedger().Whole()); err != nil {
+			if err := m.checkBudget(req, a, limit, a.InLedger().Whole()); err != nil {
 				return err
 			}
 		}
 	}
 	for _, a := range req.Client.Accounts {
 		if limit := a.UserBudget(); limit != nil && !req.WasCheckedBy(a) {
-			if err := l.checkBudget(req, a, limit, l.ledger.CountsAs(req.Log.Time, a.InLedger())); err != nil {
+			if err := m.checkBudget(req, a, limit, m.ledger.CountsAs(req.Log.Time, a.InLedger())); err != nil {
 				return err
 			}
 		}
@@ -109,10 +109,10 @@ func (l *Middleware) check(req *request.Request) error {
 	return nil
 }
 
-func (l *Middleware) checkBudget(req *request.Request, a account.Account, limit *spending.Limit, holder ledger.Client) error {
+func (m *Middleware) checkBudget(req *request.Request, a account.Account, limit *spending.Limit, holder ledger.Client) error {
 	arrived := req.Log.Time
 	var amount string
-	switch spent := l.ledger.Spent(arrived, a.Name, limit.Per, holder); {
+	switch spent := m.ledger.Spent(arrived, a.Name, limit.Per, holder); {
 	case limit.CostIsSpent(spent):
 		amount = limit.Cost.String()
 	case limit.TokensAreSpent(spent):
@@ -127,7 +127,7 @@ func (l *Middleware) checkBudget(req *request.Request, a account.Account, limit 
 	req.Log.Limit = a.Name + ": " + budget
 	if limit.Rejects() {
 		a.Count(account.Rejected)
-		return refusal(budget, limit.Per.End(arrived))
+		return budgetSpentError(budget, limit.Per.End(arrived))
 	}
 	a.Count(account.Warned)
 	return nil
@@ -145,7 +145,7 @@ func describe(holder ledger.Client) string {
 
 // budgetSpentError returns the 429 error for a spent budget. It omits Retry-After, because some clients would sleep for
 // weeks.
-func refusal(budget string, resets time.Time) error {
+func budgetSpentError(budget string, resets time.Time) error {
 	return &request.Error{
 		Status: http.StatusTooManyRequests, Code: inference.CodeQuotaSpent, Format: request.API, ByPolicy: true,
 		Header:  http.Header{"X-Should-Retry": {"false"}}, // The OpenAI and Anthropic SDKs obey this header.

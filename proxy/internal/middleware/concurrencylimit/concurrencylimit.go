@@ -81,12 +81,12 @@ func admit(queues *queue.Queues, a account.Account, req *request.Request, attemp
 	done()
 	attempt.UseLatestServers(req.Config)
 	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {
-		return refuse(req, a, refusal)
+		return reject(req, a, refusal)
 	}
 	return err
 }
 
-func refuse(req *request.Request, a account.Account, refusal *queue.Refusal) error {
+func reject(req *request.Request, a account.Account, refusal *queue.Refusal) error {
 	if refusal.Reason == queue.Stopped {
 		return request.ErrStopping
 	}

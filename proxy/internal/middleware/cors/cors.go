@@ -53,11 +53,11 @@ func MorePermissive(first, second http.Header) http.Header {
 }
 
 // AllowsCredentials reports whether the response headers let a web page send credentials, such as cookies.
-func AllowsCredentials(answer http.Header) bool { return answer.Get(allowCredentials) == "true" }
+func AllowsCredentials(response http.Header) bool { return response.Get(allowCredentials) == "true" }
 
 // permissiveHeaders returns CORS headers that let the requesting page read the response. For a preflight, they allow
 // the requested method and headers.
-func open(r *http.Request) http.Header {
+func permissiveHeaders(r *http.Request) http.Header {
 	return http.Header{
 		allowOrigin:  {r.Header.Get("Origin")},
 		allowHeaders: r.Header[requestHeaders],

@@ -24,14 +24,14 @@ func PreflightHeaders(r *http.Request) http.Header {
 // Granted returns the CORS headers that an engine's preflight response grants, or nil if the browser would not go on to
 // send its request. It builds new headers, so that one engine's malformed response cannot corrupt the response for the
 // whole host.
-func Granted(preflight *http.Request, status int, answer http.Header) http.Header {
-	origin := answer.Get(allowOrigin)
+func Granted(preflight *http.Request, status int, response http.Header) http.Header {
+	origin := response.Get(allowOrigin)
 	if status/100 != 2 || origin != "*" && origin != preflight.Header.Get("Origin") {
 		return nil
 	}
-	h, explicit := open(preflight), answer.Clone()
+	h, explicit := permissiveHeaders(preflight), response.Clone()
 	for _, name := range []string{allowHeaders, allowMethods} {
-		if answer.Get(name) == "*" {
+		if response.Get(name) == "*" {
 			explicit[name] = h[name]
 		}
 	}
@@ -39,12 +39,12 @@ func Granted(preflight *http.Request, status int, answer http.Header) http.Heade
 		return nil
 	}
 	for _, name := range []string{allowOrigin, allowPrivateNetwork, maxAge} {
-		if value := answer.Get(name); value != "" {
+		if value := response.Get(name); value != "" {
 			h.Set(name, value)
 		}
 	}
 	// Browsers accept credentials only if the origin is named explicitly, not with "*".
-	if origin != "*" && AllowsCredentials(answer) {
+	if origin != "*" && AllowsCredentials(response) {
 		h.Set(allowCredentials, "true")
 	}
 	return h
@@ -54,7 +54,7 @@ func Granted(preflight *http.Request, status int, answer http.Header) http.Heade
 // preflight pass even with credentials, because the engine's response to the actual request still decides what the page
 // can read.
 func Presumed(r *http.Request) http.Header {
-	h := open(r)
+	h := permissiveHeaders(r)
 	if r.Method == http.MethodOptions {
 		h.Set(allowCredentials, "true")
 	}

@@ -18,14 +18,14 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 	settings := &t.Cluster.Balancing
 	// A model that is scaled to zero has no known ports yet, and its first requests wait for the cold start after this
 	// middleware.
-	mayWake := t.Cluster.ScaleToZero.Model != "" && settings.Ranks == nil
-	if settings.Ranks == nil && !mayWake || settings.PrefillDecode != nil {
+	mayColdStart := t.Cluster.ScaleToZero.Model != "" && settings.Ranks == nil
+	if settings.Ranks == nil && !mayColdStart || settings.PrefillDecode != nil {
 		return next
 	}
 	readsBody := hasSGLang(settings.Ranks)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		attempt.Rank = dataparallel.InHeader(r.Header)
-		mayReadBody := readsBody || mayWake && !req.Config.HasReadyServer(t.Cluster.Name)
+		mayReadBody := readsBody || mayColdStart && !req.Config.HasReadyServer(t.Cluster.Name)
 		if attempt.Rank.Made || !mayReadBody || !attempt.RunsModel() {
 			return next(req, attempt, r)
 		}

@@ -95,11 +95,11 @@ func (c *Call) pick(ctx context.Context, cluster string, r *http.Request) error 
 		content, _ = b.Bytes()
 	}
 	c.send(r, content)
-	answer, err := c.receive()
+	reply, err := c.receive()
 	if err != nil {
 		return err
 	}
-	if answer.GetRequestHeaders() == nil {
+	if reply.GetRequestHeaders() == nil {
 		return errors.New("the first response is not for the request headers")
 	}
 	if len(content) > 0 {
@@ -107,8 +107,8 @@ func (c *Call) pick(ctx context.Context, cluster string, r *http.Request) error 
 			return err
 		}
 	}
-	changeHeaders(r.Header, answer.GetRequestHeaders().GetResponse().GetHeaderMutation())
-	destination := answer.GetDynamicMetadata().GetFields()[namespace].GetStructValue().GetFields()[destinationKey].GetStringValue()
+	changeHeaders(r.Header, reply.GetRequestHeaders().GetResponse().GetHeaderMutation())
+	destination := reply.GetDynamicMetadata().GetFields()[namespace].GetStructValue().GetFields()[destinationKey].GetStringValue()
 	for address := range strings.SplitSeq(cmp.Or(destination, r.Header.Get(destinationKey)), ",") {
 		c.Addresses = append(c.Addresses, strings.TrimSpace(address))
 	}
@@ -146,13 +146,13 @@ func (c *Call) send(r *http.Request, content []byte) {
 // receive returns the picker's next message. If that is an immediate response for the client, receive returns it as a
 // *Rejection error.
 func (c *Call) receive() (*extprocv3.ProcessingResponse, error) {
-	answer, err := c.stream.Recv()
+	reply, err := c.stream.Recv()
 	if errors.Is(err, io.EOF) {
 		return nil, errors.New("it ended the call")
 	}
-	immediate := answer.GetImmediateResponse()
+	immediate := reply.GetImmediateResponse()
 	if immediate == nil {
-		return answer, err
+		return reply, err
 	}
 	r := &Rejection{Status: int(immediate.GetStatus().GetCode()), Header: http.Header{}, Body: string(immediate.GetBody())}
 	if r.Status < http.StatusOK || r.Status > 599 {
@@ -200,11 +200,11 @@ type returnedBody struct {
 }
 
 func (b *returnedBody) next() error {
-	answer, err := b.call.receive()
+	reply, err := b.call.receive()
 	if err != nil {
 		return err
 	}
-	part := answer.GetRequestBody().GetResponse().GetBodyMutation().GetStreamedResponse()
+	part := reply.GetRequestBody().GetResponse().GetBodyMutation().GetStreamedResponse()
 	if part == nil {
 		return errors.New("it did not return the request body as a streamed response")
 	}

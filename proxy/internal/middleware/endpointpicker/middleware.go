@@ -33,15 +33,15 @@ func New(timeout time.Duration, registry prometheus.Registerer) *Middleware {
 }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(c *request.Config) middleware.Func {
-	l.clients.Configure(c.Table)
-	return l.wrap
+func (m *Middleware) Configure(c *request.Config) middleware.Func {
+	m.clients.Configure(c.Table)
+	return m.wrap
 }
 
 // Close closes the connections to all pickers.
-func (l *Middleware) Close() { l.clients.Configure(&routing.Table{}) }
+func (m *Middleware) Close() { m.clients.Configure(&routing.Table{}) }
 
-func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+func (m *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
 	settings := t.Destination.Picker
 	if settings == nil {
 		return next
@@ -52,9 +52,9 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 				return nil, err
 			}
 		}
-		call, err := l.clients.Pick(settings.Cluster, r)
+		call, err := m.clients.Pick(settings.Cluster, r)
 		if errors.Is(err, ErrFailed) {
-			l.failures.Inc()
+			m.failures.Inc()
 			if settings.FailOpen {
 				attempt.UseLatestServers(req.Config)
 				return next(req, attempt, r)

@@ -45,8 +45,8 @@ func (c *Call) Report(ctx context.Context, server string, r *http.Response) {
 	if err != nil {
 		return
 	}
-	answer, err := c.receive()
-	changeHeaders(r.Header, answer.GetResponseHeaders().GetResponse().GetHeaderMutation())
+	reply, err := c.receive()
+	changeHeaders(r.Header, reply.GetResponseHeaders().GetResponse().GetHeaderMutation())
 	// The token usage is at the end of the response, so the call must outlive the request.
 	if err != nil || empty || !c.detach() {
 		return

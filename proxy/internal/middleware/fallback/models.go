@@ -28,19 +28,19 @@ func (currentChooser ToModels) Configure(*request.Config) middleware.Func {
 		if !rules.SharesAlias && rules.Fallback == "" {
 			return next
 		}
-		m := &model{rules: rules, chooser: chooser, next: next, restart: t.Restart}
+		m := &modelRoute{rules: rules, chooser: chooser, next: next, restart: t.Restart}
 		return m.handle
 	}
 }
 
 // modelRoute is the ToModels middleware for a single route.
-type model struct {
+type modelRoute struct {
 	rules         *routerules.Rules
 	chooser       *modelchoice.Chooser
 	next, restart middleware.Handler
 }
 
-func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+func (m *modelRoute) handle(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	// A host's default route does not match a model name, so the access log gets the name of its HTTPRoute instead.
 	req.Log.RespondingModel = cmp.Or(m.rules.Model, req.NameOfRoute(), xdsname.Route(req.Route.Name))
 	hasFallback := m.rules.Fallback != "" && (!req.Model.IsFallback || m.chooser.WasAskedFor(req, r))
@@ -59,7 +59,7 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 	req.HasFallback, req.HasAlternativeBackend = hasFallback, req.HasAlternativeBackend || hasFallback || req.Model.HasPeer
 	first := send(m.next, req, attempt, r)
 	if req.Model.HasPeer {
-		first = first.readRefusal()
+		first = first.detectTooLong()
 	}
 	if !first.backendFailed() && !first.isTooLong {
 		return first.unpack()
@@ -69,7 +69,7 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 
 // restartAsFallback passes a rerouted request through the chain of its new route, as if the client had asked for the
 // fallback model by name.
-func (m *model) restartAsFallback(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+func (m *modelRoute) restartAsFallback(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 	name := m.rules.Fallback
 	req.Model.IsFallback, req.Log.RespondingModel = true, cmp.Or(req.Config.Rules(req.Route).Model, name)
 	modelrenames.RenameOutsideBody(r, r.Header.Get(modelrouting.Header), name)

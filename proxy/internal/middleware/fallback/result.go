@@ -76,7 +76,7 @@ func (r result) isTransient() bool {
 
 // detectTooLong sets isTooLong if the response is a 400 error about the context window. It reads the response body, so
 // the caller must use the returned result instead of r.
-func (r result) readRefusal() result {
+func (r result) detectTooLong() result {
 	if r.err == nil && r.response.StatusCode == http.StatusBadRequest {
 		var text string
 		text, r.response = responsewatch.Refusal(r.response)
@@ -108,7 +108,7 @@ func (r result) close() {
 
 // wasRejected reports whether an AIService rejected the request itself, as opposed to being unavailable. Another
 // backend may still accept the request.
-func (r result) refused() bool {
+func (r result) wasRejected() bool {
 	switch failure := r.attempt.StreamFailure(); {
 	case errors.Is(r.err, providerclient.ErrCredential):
 		return true
@@ -153,7 +153,7 @@ func (r result) inMemory() result {
 
 // recordFailure records a failure in the access log and in its model's metrics, and returns the result buffered by
 // inMemory.
-func (r result) giveUp(req *request.Request) result {
+func (r result) recordFailure(req *request.Request) result {
 	req.Log.NoteFallback(r.describe())
 	req.Usage.Close(responsewatch.ErrorType(r.status()), req.Log.Age())
 	return r.inMemory()

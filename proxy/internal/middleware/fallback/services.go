@@ -69,7 +69,7 @@ func fallBack(t middleware.Target, req *request.Request, r *http.Request, servic
 	for i, service := range services {
 		next := send(t.Rest(middleware.Fallback, service), req, req.NewAttempt(first.attempt, service), r)
 		isLast := i == len(services)-1 || !canRepeat(r) || next.mayHaveActed()
-		if !next.refused() && (isLast || !next.backendFailed()) {
+		if !next.wasRejected() && (isLast || !next.backendFailed()) {
 			noteDemand(req, r, first.attempt, next)
 			return next
 		}

@@ -51,9 +51,9 @@ func New(metrics *modelmetrics.Metrics, quarantined *requestquarantine.Records, 
 			}
 			m.Sent = time.Now()
 			response, err := next(req, attempt, r)
-			if answered := req.Attempt.Backend(); answered != attempt.Backend() {
+			if servedBy := req.Attempt.Backend(); servedBy != attempt.Backend() {
 				m.Series.Close()
-				m.Series = metrics.Open(answered, req.Route.Name)
+				m.Series = metrics.Open(servedBy, req.Route.Name)
 			}
 			req.Body.FindModel()
 			m.follow(response, err)

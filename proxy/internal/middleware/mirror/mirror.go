@@ -38,9 +38,9 @@ func New(metrics *modelmetrics.Metrics) *Middleware {
 }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(*request.Config) middleware.Func { return l.wrap }
+func (mw *Middleware) Configure(*request.Config) middleware.Func { return mw.wrap }
 
-func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+func (mw *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
 	mirrors := t.Route.Forward.Mirrors
 	if len(mirrors) == 0 {
 		return next
@@ -57,7 +57,7 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 				// engine.
 				isClosed := t.Config.IsEngine(m.Cluster) && rules.Refusal(r.Method, r.URL.EscapedPath()) != ""
 				if !isClosed && t.Config.Clusters[m.Cluster] != nil && m.Applies() {
-					l.start(req, &operation, m, r)
+					mw.start(req, &operation, m, r)
 				}
 			}
 		}
@@ -76,9 +76,9 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 
 // start sends a copy of the request to a mirror in the background, unless too many copies are in flight. It reads the
 // response to the end, so that the mirror does the same work as the real backend.
-func (l *Middleware) start(req *request.Request, operation *inference.Operation, m *routing.Mirror, r *http.Request) {
+func (mw *Middleware) start(req *request.Request, operation *inference.Operation, m *routing.Mirror, r *http.Request) {
 	select {
-	case l.copies <- struct{}{}:
+	case mw.copies <- struct{}{}:
 	default:
 		return
 	}
@@ -94,9 +94,9 @@ func (l *Middleware) start(req *request.Request, operation *inference.Operation,
 		c.Body = content.Clone()
 	}
 	go func() {
-		defer func() { <-l.copies }()
+		defer func() { <-mw.copies }()
 		defer cancel()
-		response, err := l.send(req, operation, m.Cluster, c)
+		response, err := mw.send(req, operation, m.Cluster, c)
 		_ = c.Body.Close()
 		if err == nil {
 			_, _ = io.Copy(io.Discard, response.Body)
@@ -105,13 +105,13 @@ func (l *Middleware) start(req *request.Request, operation *inference.Operation,
 	}()
 }
 
-func (l *Middleware) send(req *request.Request, operation *inference.Operation, cluster string, r *http.Request) (*http.Response, error) {
+func (mw *Middleware) send(req *request.Request, operation *inference.Operation, cluster string, r *http.Request) (*http.Response, error) {
 	to, delivery := req.Config.Clusters[cluster], &upstream.Delivery{}
 	settings := req.Config.Table.Clusters[cluster].Balancing.PrefillDecode
 	if settings == nil {
 		return delivery.Send(to, upstream.Request{Operation: operation}, r)
 	}
-	series := l.metrics.Open(cluster, req.Route.Name)
+	series := mw.metrics.Open(cluster, req.Route.Name)
 	defer series.Close()
 	call := &responsewatch.Call{Operation: *operation}
 	model := prefilldecode.Model{Settings: settings, Budget: req.Body.Budget, Series: series.Roles(), Go: req.Listener.Go}

@@ -40,22 +40,22 @@ func decodedPath(req *request.Request) string {
 
 // filterModelList replaces the body of a model list response, so that it contains only the models that the client may
 // use.
-func shorten(response *http.Response, client account.Accounts) {
-	response.Body, response.ContentLength = &list{ReadCloser: response.Body, client: client}, -1
+func filterModelList(response *http.Response, client account.Accounts) {
+	response.Body, response.ContentLength = &filteredList{ReadCloser: response.Body, client: client}, -1
 	response.Header.Del("Content-Length")
 	response.Header.Del("Etag")
 }
 
 // filteredList is the body of a filtered model list. On the first Read, it reads and filters the backend's whole
 // response.
-type list struct {
+type filteredList struct {
 	io.ReadCloser
-	client    account.Accounts
-	shortened *bytes.Reader
+	client   account.Accounts
+	filtered *bytes.Reader
 }
 
-func (l *list) Read(p []byte) (int, error) {
-	if l.shortened == nil {
+func (l *filteredList) Read(p []byte) (int, error) {
+	if l.filtered == nil {
 		text, err := io.ReadAll(io.LimitReader(l.ReadCloser, maxListSize+1))
 		if err != nil {
 			return 0, err
@@ -63,28 +63,28 @@ func (l *list) Read(p []byte) (int, error) {
 		if len(text) > maxListSize {
 			return 0, fmt.Errorf("the backend's model list is larger than %d bytes", maxListSize)
 		}
-		l.shortened = bytes.NewReader(withoutOthers(text, l.client))
+		l.filtered = bytes.NewReader(withoutForbiddenModels(text, l.client))
 	}
-	return l.shortened.Read(p)
+	return l.filtered.Read(p)
 }
 
 // withoutForbiddenModels removes the models that the client may not use from a JSON model list. It returns text that is
 // not a JSON object unchanged, because no client would treat that as a list.
-func withoutOthers(text []byte, client account.Accounts) []byte {
-	var answer map[string]json.RawMessage
-	if json.Unmarshal(text, &answer) != nil {
+func withoutForbiddenModels(text []byte, client account.Accounts) []byte {
+	var response map[string]json.RawMessage
+	if json.Unmarshal(text, &response) != nil {
 		return text
 	}
 	isOther := func(entry json.RawMessage) bool {
 		return !client.MayUse(cmp.Or(gjson.GetBytes(entry, "id").Str, gjson.GetBytes(entry, "name").Str))
 	}
 	// llama.cpp includes both fields in the same response.
-	for _, member := range []string{"data", "models"} {
+	for _, field := range []string{"data", "models"} {
 		var entries []json.RawMessage
-		if json.Unmarshal(answer[member], &entries) == nil {
-			answer[member], _ = json.Marshal(slices.DeleteFunc(entries, isOther)) // The entries were just parsed as JSON, so this cannot fail.
+		if json.Unmarshal(response[field], &entries) == nil {
+			response[field], _ = json.Marshal(slices.DeleteFunc(entries, isOther)) // The entries were just parsed as JSON, so this cannot fail.
 		}
 	}
-	shortened, _ := json.Marshal(answer)
+	shortened, _ := json.Marshal(response)
 	return shortened
 }

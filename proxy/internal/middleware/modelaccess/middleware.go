@@ -52,7 +52,7 @@ func New(policies *account.Policies, catalog *modelcatalog.Catalog) middleware.F
 			attempt.NeedPlainResponse(r)
 			response, err := next(req, attempt, r)
 			if err == nil && response.StatusCode/100 == 2 {
-				shorten(response, client)
+				filterModelList(response, client)
 			}
 			return response, err
 		}
@@ -139,7 +139,7 @@ func (rt *route) check(req *request.Request, client account.Accounts, r *http.Re
 
 // hasAny returns nil if a backend serves one of the names. Otherwise it returns rejection, or errNamesUnknown if the
 // engines' model lists are not known.
-func (rt *route) hasAny(req *request.Request, names []string, refusal error) error {
+func (rt *route) hasAny(req *request.Request, names []string, rejection error) error {
 	if slices.ContainsFunc(names, func(name string) bool { return slices.Contains(rt.names, name) }) {
 		return nil
 	}
@@ -149,5 +149,5 @@ func (rt *route) hasAny(req *request.Request, names []string, refusal error) err
 	case !isCertain:
 		return errNamesUnknown
 	}
-	return refusal
+	return rejection
 }

@@ -78,14 +78,14 @@ func checkAdapters(p *payload.Request, client account.Accounts) error {
 	if p.Form || !bytes.Contains(p.Data, []byte(`"lora`)) && !bytes.Contains(p.Data, []byte(`\u00`)) {
 		return nil
 	}
-	return checkMembers(gjson.ParseBytes(p.Data[bytes.IndexByte(p.Data, '{'):]), client, 0)
+	return checkFields(gjson.ParseBytes(p.Data[bytes.IndexByte(p.Data, '{'):]), client, 0)
 }
 
 // maxDepth is how deeply checkFields descends into a body. It is enough to reach the requests in Vertex AI's envelope,
 // which is a list of instances.
 const maxDepth = 2
 
-func checkMembers(object gjson.Result, client account.Accounts, depth int) error {
+func checkFields(object gjson.Result, client account.Accounts, depth int) error {
 	for key, value := range object.ForEach {
 		isEnvelope := object.IsArray() || key.Str == "parameters" || key.Str == "instances"
 		switch {
@@ -98,7 +98,7 @@ func checkMembers(object gjson.Result, client account.Accounts, depth int) error
 		case (key.Str == "lora" || key.Str == "lora_id") && len(value.Array()) > 0:
 			return errAdapterByID
 		case isEnvelope && value.Type == gjson.JSON && depth < maxDepth:
-			if err := checkMembers(value, client, depth+1); err != nil {
+			if err := checkFields(value, client, depth+1); err != nil {
 				return err
 			}
 		}

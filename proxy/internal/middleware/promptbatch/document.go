@@ -24,8 +24,8 @@ type documentJoiner struct {
 
 	// completions counts the completions that have been written. inChoices is true if they are OpenAI-style choices,
 	// and false if they form a bare list.
-	answers   int
-	inChoices bool
+	completions int
+	inChoices   bool
 	// envelope is the first response object that had choices, with its choices removed. envelopes counts all such
 	// objects.
 	envelope  []byte
@@ -52,7 +52,7 @@ func (j *documentJoiner) copySome(out *bytes.Buffer) (ended bool, err error) {
 		j.addEnvelope(value)
 		return false, nil
 	}
-	return false, j.writeAnswer(out, value, kind == choice)
+	return false, j.writeCompletion(out, value, kind == choice)
 }
 
 func (j *documentJoiner) addEnvelope(object []byte) {
@@ -63,20 +63,20 @@ func (j *documentJoiner) addEnvelope(object []byte) {
 	j.usage.add([]byte(gjson.GetBytes(object, "usage").Raw))
 }
 
-func (j *documentJoiner) writeAnswer(out *bytes.Buffer, answer []byte, isChoice bool) error {
+func (j *documentJoiner) writeCompletion(out *bytes.Buffer, completion []byte, isChoice bool) error {
 	switch {
-	case j.answers > 0 && isChoice != j.inChoices:
+	case j.completions > 0 && isChoice != j.inChoices:
 		return errOtherForm
-	case j.answers > 0:
+	case j.completions > 0:
 		out.WriteByte(',')
 	case isChoice:
 		out.WriteString(`{"choices":[`)
 	default:
 		out.WriteByte('[')
 	}
-	j.answers++
+	j.completions++
 	j.inChoices = isChoice
-	out.Write(j.indexes.shift(answer, "index"))
+	out.Write(j.indexes.shift(completion, "index"))
 	return nil
 }
 
@@ -85,11 +85,11 @@ func (j *documentJoiner) finish(out *bytes.Buffer) {
 	if !j.inChoices {
 		return
 	}
-	members := j.envelopeOfAll()[len("{"):]
-	if len(members) > len("}") {
+	fields := j.envelopeOfAll()[len("{"):]
+	if len(fields) > len("}") {
 		out.WriteByte(',')
 	}
-	out.Write(members)
+	out.Write(fields)
 }
 
 // envelopeOfAll returns a JSON object with the fields that accompany the choices in the merged response, including the
@@ -100,7 +100,7 @@ func (j *documentJoiner) finish(out *bytes.Buffer) {
 // an unsplit list, and the metering middleware estimates the remaining tokens.
 func (j *documentJoiner) envelopeOfAll() []byte {
 	reportsOnlyFirst := gjson.GetBytes(j.envelope, "timings").Exists()
-	if reportsOnlyFirst && j.answers > j.envelopes {
+	if reportsOnlyFirst && j.completions > j.envelopes {
 		return j.envelope
 	}
 	withoutTimings, _ := sjson.DeleteBytes(j.envelope, "timings") // The path is a valid constant, so this cannot fail.

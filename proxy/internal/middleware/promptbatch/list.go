@@ -12,18 +12,18 @@ import (
 
 // maxShortOutput is the highest output token limit at which all completions of a prompt list finish at about the same
 // time.
-const shortAnswer = 5
+const maxShortOutput = 5
 
 // list is a request's list of prompts. It decides which prompts go into the next part (a request with a subset of the
 // prompts).
 type list struct {
 	// content is a reference to the request body, which keeps payload in memory after the middleware chain has
 	// returned.
-	content *body.Body
-	payload *payload.Request
-	member  payload.Field
-	room    func() queue.Capacity
-	rest    rest
+	content  *body.Body
+	payload  *payload.Request
+	field    payload.Field
+	capacity func() queue.Capacity
+	rest     rest
 
 	// perPrompt is the number of sequences that each prompt starts. isCertain is true if each prompt is known to get
 	// exactly that many completions, which is not a given because engines differ in which of n, n_cmpl and best_of they
@@ -32,7 +32,7 @@ type list struct {
 	isCertain bool
 	// hasShortOutputs is true if the request allows at most maxShortOutput output tokens, as in evaluations that only
 	// score their prompts.
-	hasShortAnswers bool
+	hasShortOutputs bool
 	// repeated is the size in bytes of the body without its prompts, which every part repeats.
 	repeated int64
 	// size is the total size of the prompts in bytes. meanPromptSize is their mean size, and at least 1.
@@ -46,22 +46,22 @@ type rest struct {
 	first, count int64
 }
 
-func newList(o *inference.Operation, p *payload.Request, content *body.Body, room func() queue.Capacity) *list {
-	member, _ := o.BatchField(p)
+func newList(o *inference.Operation, p *payload.Request, content *body.Body, capacity func() queue.Capacity) *list {
+	field, _ := o.BatchField(p)
 	l := &list{
-		content: content.Clone(), payload: p, member: member, room: room, rest: rest{prompts: p.List(member), count: o.Prompts(p)},
-		perPrompt: o.SequencesPerPrompt(p), hasShortAnswers: hasShortAnswers(o, p), repeated: int64(len(p.Data) - len(p.Raw(member))),
+		content: content.Clone(), payload: p, field: field, capacity: capacity, rest: rest{prompts: p.List(field), count: o.Prompts(p)},
+		perPrompt: o.SequencesPerPrompt(p), hasShortOutputs: hasShortOutputs(o, p), repeated: int64(len(p.Data) - len(p.Raw(field))),
 	}
-	l.size = int64(len(p.Raw(member)))
+	l.size = int64(len(p.Raw(field)))
 	l.meanPromptSize = max(1, l.size/l.rest.count)
 	l.isCertain = l.perPrompt == 1 || o.HasChoices(p) && !p.Has(payload.NCmpl) && !p.Has(payload.BestOf)
 	return l
 }
 
-func hasShortAnswers(o *inference.Operation, p *payload.Request) (isLimited bool) {
+func hasShortOutputs(o *inference.Operation, p *payload.Request) (isLimited bool) {
 	for _, place := range o.Limits {
 		limit, found := place.Int(p)
-		if found && (limit < 0 || limit > shortAnswer) {
+		if found && (limit < 0 || limit > maxShortOutput) {
 			return false
 		}
 		isLimited = isLimited || found
@@ -77,28 +77,28 @@ func hasShortAnswers(o *inference.Operation, p *payload.Request) (isLimited bool
 // will free any, the part waits for a quarter of the slots, because with fewer the list would progress very slowly on a
 // busy model. A part with several prompts is also limited to what fits into a server's prompt window.
 func (l *list) nextSize(othersRun bool) int64 {
-	room := l.room()
-	slots := room.Free
+	capacity := l.capacity()
+	slots := capacity.Free
 	switch {
-	case room.Most == 0: // The queue has been removed, so send all remaining prompts at once.
+	case capacity.Most == 0: // The queue has been removed, so send all remaining prompts at once.
 		return l.rest.count
-	case !l.hasShortAnswers:
+	case !l.hasShortOutputs:
 		return 1
 	case othersRun && int64(slots) < l.perPrompt:
 		return 0
 	case slots == 0:
-		slots = room.Most / 4
+		slots = capacity.Most / 4
 	}
 	prompts := int64(min(slots, maxWeight)) / l.perPrompt
-	if room.Window > 0 {
-		prompts = min(prompts, int64(room.Window)/l.meanPromptSize)
+	if capacity.Window > 0 {
+		prompts = min(prompts, int64(capacity.Window)/l.meanPromptSize)
 	}
 	return min(max(1, prompts), l.rest.count)
 }
 
 // parameters returns the bytes of the request body before and after the list of prompts.
 func (l *list) parameters() [][]byte {
-	before, after, _ := bytes.Cut(l.payload.Data, l.payload.Raw(l.member))
+	before, after, _ := bytes.Cut(l.payload.Data, l.payload.Raw(l.field))
 	return [][]byte{before, after}
 }
 
@@ -107,11 +107,11 @@ func (l *list) parameters() [][]byte {
 func (l *list) take(prompts int64) payload.Edit {
 	l.rest.first += prompts
 	l.rest.count -= prompts
-	return payload.Edit{Field: l.member, Value: slices.Concat([]byte("["), l.rest.prompts.Take(int(prompts)), []byte("]"))}
+	return payload.Edit{Field: l.field, Value: slices.Concat([]byte("["), l.rest.prompts.Take(int(prompts)), []byte("]"))}
 }
 
 // unsentFraction returns the fraction of the list's bytes that has not been assigned to a part yet.
-func (l *list) shareOfRest() float64 { return float64(l.rest.prompts.Size()) / float64(l.size) }
+func (l *list) unsentFraction() float64 { return float64(l.rest.prompts.Size()) / float64(l.size) }
 
 // release frees the list's memory. No part may be sent afterward.
 func (l *list) release() {

@@ -54,11 +54,11 @@ func New(queues Queues) middleware.Func {
 			if sequences == 1 {
 				return next(req, attempt, r)
 			}
-			room := func() queue.Capacity { return queues.Capacity(attempt.Backend(), req.Client.Accounts.Priority()) }
-			if !t.IsQueued() || fits(sequences, len(p.Data), room()) || !req.Operation().CanSplit(p) {
+			capacity := func() queue.Capacity { return queues.Capacity(attempt.Backend(), req.Client.Accounts.Priority()) }
+			if !t.IsQueued() || fits(sequences, len(p.Data), capacity()) || !req.Operation().CanSplit(p) {
 				return next(req, attempt, r)
 			}
-			all, err := newParts(req, attempt, r, newList(req.Operation(), p, body.Of(r), room), next)
+			all, err := newParts(req, attempt, r, newList(req.Operation(), p, body.Of(r), capacity), next)
 			if err != nil {
 				return nil, err
 			}
@@ -96,8 +96,8 @@ func isWorthAScan(o *inference.Operation, content *body.Body) bool {
 
 // fits reports whether a request with the given number of sequences and size in bytes can run without being split. If a
 // larger request were sent whole, other requests would have to wait for all of its prompts.
-func fits(sequences int64, size int, room queue.Capacity) bool {
-	hasQueue := room.Most > 0
-	fitsWindow := room.Window == 0 || size <= room.Window
-	return !hasQueue || sequences <= int64(room.Most) && fitsWindow
+func fits(sequences int64, size int, capacity queue.Capacity) bool {
+	hasQueue := capacity.Most > 0
+	fitsWindow := capacity.Window == 0 || size <= capacity.Window
+	return !hasQueue || sequences <= int64(capacity.Most) && fitsWindow
 }

@@ -18,7 +18,7 @@ const (
 	choice
 	envelope
 	// bareCompletion is a completion object without a "choices" field, as in the native APIs of SGLang and llama.cpp.
-	bareAnswer
+	bareCompletion
 	endOfDocument
 )
 
@@ -36,7 +36,7 @@ type parser struct {
 	isList bool
 	// fields holds the fields of the current object that have been read so far. hasChoices is true if that object has
 	// had a choice.
-	members    map[string]json.RawMessage
+	fields     map[string]json.RawMessage
 	hasChoices bool
 }
 
@@ -67,7 +67,7 @@ func (p *parser) atStart() (kind, []byte, error) {
 	case token == json.Delim('[') && !p.isList:
 		p.isList = true
 	case token == json.Delim('{'):
-		p.members, p.hasChoices, p.step = map[string]json.RawMessage{}, false, p.inObject
+		p.fields, p.hasChoices, p.step = map[string]json.RawMessage{}, false, p.inObject
 	default:
 		return nothing, nil, errUnknownForm
 	}
@@ -79,9 +79,9 @@ func (p *parser) inObject() (kind, []byte, error) {
 	if err != nil {
 		return nothing, nil, err
 	}
-	name, isMember := token.(string)
+	name, isField := token.(string)
 	switch {
-	case !isMember:
+	case !isField:
 		return p.endObject()
 	case name == "choices":
 		p.step = p.inChoices
@@ -89,7 +89,7 @@ func (p *parser) inObject() (kind, []byte, error) {
 	}
 	var value json.RawMessage
 	err = p.decoder.Decode(&value)
-	p.members[name] = value
+	p.fields[name] = value
 	return nothing, nil, err
 }
 
@@ -106,12 +106,12 @@ func (p *parser) inChoices() (kind, []byte, error) {
 
 func (p *parser) endObject() (kind, []byte, error) {
 	p.step = p.afterObject
-	object, err := json.Marshal(p.members)
+	object, err := json.Marshal(p.fields)
 	switch {
 	case p.hasChoices:
 		return envelope, object, err
-	case p.isList, p.members["index"] != nil:
-		return bareAnswer, object, err
+	case p.isList, p.fields["index"] != nil:
+		return bareCompletion, object, err
 	}
 	return nothing, nil, errUnknownForm
 }

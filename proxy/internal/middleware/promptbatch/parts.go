@@ -24,11 +24,11 @@ type parts struct {
 	message *http.Request
 	next    middleware.Handler
 	list    *list
-	shelf   reorderBuffer
+	buffer  reorderBuffer
 	// tracked is the initial quarantine state, which each part gets a copy of.
 	tracked requestquarantine.Request
 
-	news   chan partEvent
+	events chan partEvent
 	closed chan struct{}
 	// open lists the parts that have not been merged into the response yet, in list order. running counts the parts
 	// that have slots. waiting is the part that is still waiting for slots, or nil.
@@ -39,7 +39,7 @@ type parts struct {
 	latest  *queue.Ticket
 	started bool
 	// isBackingOff is true if no further part may be sent until a running part has ended.
-	isSetBack bool
+	isBackingOff bool
 	// missedFallback is true if the list can no longer move to a fallback because its response has begun. It is copied
 	// to request.Request.MissedFallback for each remaining part.
 	missedFallback bool
@@ -54,9 +54,9 @@ type part struct {
 	// isEarly is true if the part was sent while other parts were running.
 	isEarly bool
 	// attempt may only be used by the part's sender goroutine until the part has ended.
-	attempt *request.Attempt
-	cancel  context.CancelFunc
-	kept    bufferedPart
+	attempt  *request.Attempt
+	cancel   context.CancelFunc
+	buffered bufferedPart
 	// counted is how many of this part's sends have already been added to the attempt for the whole list.
 	counted int
 	// response is set if the part has ended with a response that still has to be read.
@@ -73,8 +73,8 @@ func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *
 		return nil, err
 	}
 	whole.NeedPlainResponse(r)
-	all := &parts{req: req, whole: whole, message: r, next: next, list: l, tracked: tracked, news: make(chan partEvent), closed: make(chan struct{})}
-	all.shelf.budget = req.Body.Budget
+	all := &parts{req: req, whole: whole, message: r, next: next, list: l, tracked: tracked, events: make(chan partEvent), closed: make(chan struct{})}
+	all.buffer.budget = req.Body.Budget
 	return all, nil
 }
 
@@ -106,11 +106,11 @@ func (all *parts) receive() partEvent {
 	if all.running == 0 {
 		defer all.req.PauseTimeout()()
 	}
-	return <-all.news
+	return <-all.events
 }
 
 func (all *parts) sendNext() {
-	isHeldBack := all.running > 0 && all.isSetBack || len(all.open) > 0 && all.shelf.isFull()
+	isHeldBack := all.running > 0 && all.isBackingOff || len(all.open) > 0 && all.buffer.isFull()
 	if all.waiting != nil || all.list.rest.count == 0 || isHeldBack {
 		return
 	}
@@ -122,10 +122,10 @@ func (all *parts) sendNext() {
 	// Give each part its own context. Middleware derives contexts that it never cancels, and for a long list these
 	// would pile up in the request's context.
 	ctx, cancel := context.WithCancel(all.message.Context())
-	s := &sender{part: p, list: all.message.Context(), passesOn: all.list.isCertain, news: all.news, closed: all.closed}
+	s := &sender{part: p, list: all.message.Context(), passesOn: all.list.isCertain, events: all.events, closed: all.closed}
 	s.req = all.newRequest(p, s.tellAdmitted)
 	p.attempt, p.cancel = s.req.Attempt, cancel
-	p.kept.begin(&all.shelf, all.list.repeated)
+	p.buffered.begin(&all.buffer, all.list.repeated)
 	all.open, all.waiting = append(all.open, p), p
 	all.latest.HandOnRest()
 	r := all.message.Clone(ctx)
@@ -184,7 +184,7 @@ func (all *parts) follow(n partEvent) (isOwn bool) {
 			all.list.release()
 		}
 		all.whole.Parts.Sent++
-		all.whole.Parts.Unsent = all.list.shareOfRest()
+		all.whole.Parts.Unsent = all.list.unsentFraction()
 		return true
 	case n.kind != ended:
 		return false
@@ -192,7 +192,7 @@ func (all *parts) follow(n partEvent) (isOwn bool) {
 	p.response = n.response
 	if !wasWaiting {
 		all.running--
-		all.isSetBack = false
+		all.isBackingOff = false
 		return false
 	}
 	all.waiting = nil
@@ -201,7 +201,7 @@ func (all *parts) follow(n partEvent) (isOwn bool) {
 	}
 	// The part may have failed only because the other parts occupy the slots or the memory, so put its prompts back and
 	// retry later.
-	all.list.rest, all.isSetBack = p.from, true
+	all.list.rest, all.isBackingOff = p.from, true
 	all.end(p)
 	return true
 }
@@ -217,7 +217,7 @@ func (all *parts) end(p *part) {
 
 // detach removes a part from the open parts and returns its response, which the caller must close.
 func (all *parts) detach(p *part) *http.Response {
-	p.kept.end()
+	p.buffered.end()
 	p.isOver = true
 	if i := slices.Index(all.open, p); i >= 0 {
 		all.open = slices.Delete(all.open, i, i+1)

@@ -38,9 +38,9 @@ func TestTheRecordedAnswersOfEnginesAreJoined(t *testing.T) {
 }
 
 func expectJoinedTwice(t *testing.T, e enginerecordings.Engine, c enginerecordings.Call, o *inference.Operation, p *payload.Request) {
-	member, _ := o.BatchField(p)
-	list, sequences := p.Raw(member), o.Sequences(p)
-	twice := p.With(payload.Edit{Field: member, Value: slices.Concat(list[:len(list)-1], []byte(","), list[1:])})
+	field, _ := o.BatchField(p)
+	list, sequences := p.Raw(field), o.Sequences(p)
+	twice := p.With(payload.Edit{Field: field, Value: slices.Concat(list[:len(list)-1], []byte(","), list[1:])})
 	for _, limit := range o.Limits { // Only a list of short answers has parts with several prompts.
 		one := "1"
 		if limit.Inner != "" {

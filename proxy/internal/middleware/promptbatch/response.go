@@ -56,13 +56,13 @@ type joinedResponse struct {
 	err error
 	// buffered accounts for the memory of out before the response has begun, and parsed accounts for the joiner's
 	// memory.
-	held, parsed memory
+	buffered, parsed memory
 }
 
 // join starts sending the parts, and returns the merged response to the whole list.
 func join(all *parts) (response *http.Response, err error) {
 	budget := all.req.Body.Budget
-	a := &joinedResponse{parts: all, held: memory{budget: budget}, parsed: memory{budget: budget}}
+	a := &joinedResponse{parts: all, buffered: memory{budget: budget}, parsed: memory{budget: budget}}
 	defer func() {
 		if response == nil || response.Body != io.ReadCloser(a) {
 			a.Close()
@@ -74,7 +74,7 @@ func join(all *parts) (response *http.Response, err error) {
 	// Without streaming, only the status code can report a failure. So the response waits for all parts, just as an
 	// engine's response would.
 	if err == nil && a.streams == nil {
-		err = a.hold()
+		err = a.bufferResponse()
 	}
 	switch {
 	case errors.Is(err, errPartFailed):
@@ -93,168 +93,168 @@ func join(all *parts) (response *http.Response, err error) {
 }
 
 // bufferResponse merges parts into out until the response is complete or its memory limit is reached.
-func (a *joinedResponse) hold() error {
-	for hasMemory := true; hasMemory && a.err == nil; {
-		if err := a.advance(); err != nil {
+func (j *joinedResponse) bufferResponse() error {
+	for hasMemory := true; hasMemory && j.err == nil; {
+		if err := j.advance(); err != nil {
 			return err
 		}
-		hasMemory = a.held.growTo(int64(a.out.Cap())) == nil && int64(a.out.Len()) < heldLimit(a.held.budget)
+		hasMemory = j.buffered.growTo(int64(j.out.Cap())) == nil && int64(j.out.Len()) < bufferLimit(j.buffered.budget)
 	}
 	return nil
 }
 
 // advance makes one step of progress: it copies from the current part, starts the next part's response, finishes the
 // merged response, or waits for an event. It may append to out.
-func (a *joinedResponse) advance() error {
-	all := a.parts
+func (j *joinedResponse) advance() error {
+	all := j.parts
 	switch {
-	case a.current != nil:
-		return a.copySome()
+	case j.current != nil:
+		return j.copySome()
 	case all.areJoined():
-		a.finish()
+		j.finish()
 		return nil
 	case len(all.open) > 0 && all.open[0].response != nil:
-		a.current = all.open[0]
-		a.indexes.beginPart(a.current.prompts)
-		a.joiner.begin(a.current)
+		j.current = all.open[0]
+		j.indexes.beginPart(j.current.prompts)
+		j.joiner.begin(j.current)
 		return nil
 	}
 	n, err := all.await()
 	if err != nil {
 		return err
 	}
-	return a.take(n)
+	return j.handleEvent(n)
 }
 
 // handleEvent applies a part's event to the merged response.
-func (a *joinedResponse) take(n partEvent) error {
-	p, call := n.part, a.parts.whole.Call
+func (j *joinedResponse) handleEvent(n partEvent) error {
+	p, call := n.part, j.parts.whole.Call
 	if n.failure != nil && p.response == nil {
 		call.Failure = n.failure
-		a.parts.endAllBut(p) // This part's error event is the last event that the client gets.
+		j.parts.endAllBut(p) // This part's error event is the last event that the client gets.
 	}
 	switch {
 	case n.kind == began:
 		call.Begun = call.Begun || n.begun
-		p.stream.indexes = &indexes{first: p.from.first * a.parts.list.perPrompt}
-		return a.noteHead(n.response)
+		p.stream.indexes = &indexes{first: p.from.first * j.parts.list.perPrompt}
+		return j.noteHead(n.response)
 	case n.kind == streamed:
-		return a.streams.copyBytes(&a.out, &p.stream, n.data)
+		return j.streams.copyBytes(&j.out, &p.stream, n.data)
 	case p.stream.indexes != nil:
-		return a.endPart(p, a.streams.endPart(&a.out, &p.stream, n.err))
+		return j.endPart(p, j.streams.endPart(&j.out, &p.stream, n.err))
 	case n.err != nil:
 		return n.err
 	case !succeeds(n.response):
 		call.Failure = n.failure
-		a.failed = a.parts.detach(p)
+		j.failed = j.parts.detach(p)
 		return errPartFailed
 	}
-	return a.noteHead(n.response)
+	return j.noteHead(n.response)
 }
 
 // noteHead takes the status, the headers and the format (streaming or not) of the merged response from the first
 // response. It returns an error if a later response has the other format.
-func (a *joinedResponse) noteHead(r *http.Response) error {
+func (j *joinedResponse) noteHead(r *http.Response) error {
 	isStream := sse.Is(r.Header)
 	switch {
-	case a.head != nil && isStream != (a.streams != nil):
+	case j.head != nil && isStream != (j.streams != nil):
 		return errOtherForm
-	case a.head != nil:
+	case j.head != nil:
 		return nil
 	case isStream:
-		a.streams = &streamJoiner{indexes: &a.indexes}
-		a.joiner = a.streams
+		j.streams = &streamJoiner{indexes: &j.indexes}
+		j.joiner = j.streams
 	default:
-		a.joiner = &documentJoiner{indexes: &a.indexes, memory: &a.parsed}
+		j.joiner = &documentJoiner{indexes: &j.indexes, memory: &j.parsed}
 	}
-	a.head = &http.Response{StatusCode: r.StatusCode, Header: r.Header.Clone()}
+	j.head = &http.Response{StatusCode: r.StatusCode, Header: r.Header.Clone()}
 	for _, name := range [...]string{"Content-Length", "Content-Digest", "Content-Md5", "Etag"} {
-		delete(a.head.Header, name)
+		delete(j.head.Header, name)
 	}
 	return nil
 }
 
-func (a *joinedResponse) copySome() error {
-	p := a.current
-	partHasEnded, err := a.joiner.copySome(&a.out)
+func (j *joinedResponse) copySome() error {
+	p := j.current
+	partHasEnded, err := j.joiner.copySome(&j.out)
 	if !partHasEnded && err == nil {
 		return nil
 	}
-	a.current, a.parts.whole.Call.Failure = nil, p.attempt.StreamFailure()
-	return a.endPart(p, err)
+	j.current, j.parts.whole.Call.Failure = nil, p.attempt.StreamFailure()
+	return j.endPart(p, err)
 }
 
 // endPart ends a part after its last bytes have been copied. err is the error from copying them, if any.
-func (a *joinedResponse) endPart(p *part, err error) error {
-	a.parts.end(p)
-	if a.parts.whole.Call.Failure != nil && a.streams != nil {
-		a.parts.close()
-		a.err = io.EOF // The part's error event ends the stream.
+func (j *joinedResponse) endPart(p *part, err error) error {
+	j.parts.end(p)
+	if j.parts.whole.Call.Failure != nil && j.streams != nil {
+		j.parts.close()
+		j.err = io.EOF // The part's error event ends the stream.
 		if ended, ok := errors.AsType[*responsewatch.StreamError](err); ok {
-			a.err = ended
+			j.err = ended
 		}
 		return nil
 	}
 	return err
 }
 
-func (a *joinedResponse) finish() {
-	a.joiner.finish(&a.out)
-	if call := a.parts.whole.Call; call.AbortStatus() == 0 {
+func (j *joinedResponse) finish() {
+	j.joiner.finish(&j.out)
+	if call := j.parts.whole.Call; call.AbortStatus() == 0 {
 		call.Quarantine.Succeeded()
 	}
-	a.err = io.EOF
+	j.err = io.EOF
 }
 
-func (a *joinedResponse) Read(p []byte) (int, error) {
-	for a.out.Len() == 0 && a.err == nil {
-		if err := a.advance(); err != nil {
-			a.failInResponse(err)
+func (j *joinedResponse) Read(p []byte) (int, error) {
+	for j.out.Len() == 0 && j.err == nil {
+		if err := j.advance(); err != nil {
+			j.failInResponse(err)
 		}
 	}
-	n := copy(p, a.out.Next(len(p)))
-	if a.out.Len() > 0 {
+	n := copy(p, j.out.Next(len(p)))
+	if j.out.Len() > 0 {
 		return n, nil
 	}
-	if a.held.size > 0 {
-		a.out = bytes.Buffer{}
-		a.held.release()
+	if j.buffered.size > 0 {
+		j.out = bytes.Buffer{}
+		j.buffered.release()
 	}
-	return n, a.err
+	return n, j.err
 }
 
 // failInResponse ends a response that has already begun with an error. A stream gets an error event, which tells the
 // client more than a closed connection would.
-func (a *joinedResponse) failInResponse(err error) {
-	a.parts.close()
-	failure := a.closeFailed()
-	requestHasEnded := a.parts.message.Context().Err() != nil
-	if a.streams == nil || requestHasEnded {
+func (j *joinedResponse) failInResponse(err error) {
+	j.parts.close()
+	failure := j.closeFailed()
+	requestHasEnded := j.parts.message.Context().Err() != nil
+	if j.streams == nil || requestHasEnded {
 		// Copy only the message. The error can wrap io.EOF, which would look like the end of a complete response.
-		a.err = errors.New(err.Error())
+		j.err = errors.New(err.Error())
 		return
 	}
 	if failure == nil {
-		failure = a.parts.req.FailStream(err)
+		failure = j.parts.req.FailStream(err)
 	}
-	a.parts.whole.Call.Failure = failure
-	a.err = &responsewatch.StreamError{Failure: *failure}
+	j.parts.whole.Call.Failure = failure
+	j.err = &responsewatch.StreamError{Failure: *failure}
 }
 
 // closeFailed closes the response of a failed part and returns the error that it describes. It returns nil if there is
 // no such response.
-func (a *joinedResponse) closeFailed() *inference.Failure {
-	if a.failed == nil {
+func (j *joinedResponse) closeFailed() *inference.Failure {
+	if j.failed == nil {
 		return nil
 	}
-	text, response := responsewatch.Refusal(a.failed)
+	text, response := responsewatch.Refusal(j.failed)
 	_ = response.Body.Close() // The remaining body is discarded.
 	return inference.ReadError(response.StatusCode, text)
 }
 
-func (a *joinedResponse) Close() error {
-	a.parts.close()
-	a.held.release()
-	a.parsed.release()
+func (j *joinedResponse) Close() error {
+	j.parts.close()
+	j.buffered.release()
+	j.parsed.release()
 	return nil
 }

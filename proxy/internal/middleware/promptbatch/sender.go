@@ -27,13 +27,13 @@ type partEvent struct {
 	data     []byte
 	// err is the reason why the part has no response, or an incomplete response.
 	err error
-	facts
+	partStatus
 }
 
 // discard closes the response of an event that will not be processed.
-func (n *partEvent) discard() {
-	if n.kind == ended && n.response != nil {
-		_ = n.response.Body.Close() // The response is discarded.
+func (e *partEvent) discard() {
+	if e.kind == ended && e.response != nil {
+		_ = e.response.Body.Close() // The response is discarded.
 	}
 }
 
@@ -51,7 +51,7 @@ const (
 )
 
 // partStatus is a snapshot of the values in a part's request that the earlier middleware needs for the whole list.
-type facts struct {
+type partStatus struct {
 	times            int
 	server           string
 	failure          *inference.Failure
@@ -69,7 +69,7 @@ type sender struct {
 	// passesOn is true if stream events can be merged as they arrive, without waiting for earlier parts.
 	passesOn bool
 	// events carries the part's events to the list. The list stops receiving them once the closed channel is closed.
-	news   chan<- partEvent
+	events chan<- partEvent
 	closed <-chan struct{}
 }
 
@@ -88,7 +88,7 @@ func (s *sender) run(r *http.Request, whole *payload.Request, prompts payload.Ed
 	case s.passesOn && sse.Is(response.Header):
 		s.passOn(response)
 	default:
-		response.Body = s.part.kept.readAhead(response.Body)
+		response.Body = s.part.buffered.readAhead(response.Body)
 		s.end(response, nil)
 	}
 }
@@ -141,7 +141,7 @@ func (s *sender) tellAdmitted() {
 func (s *sender) tell(n partEvent) bool {
 	req := s.req
 	n.part = s.part
-	n.facts = facts{
+	n.partStatus = partStatus{
 		failure: req.Attempt.StreamFailure(), begun: req.Attempt.Call.Begun,
 		pair: req.Log.Record, queueDuration: req.Log.QueueDuration, abandoned: req.Usage.Abandoned,
 	}
@@ -154,7 +154,7 @@ func (s *sender) tell(n partEvent) bool {
 		}
 	}
 	select {
-	case s.news <- n:
+	case s.events <- n:
 		return true
 	case <-s.closed:
 		return false

@@ -45,7 +45,7 @@ func New(providers *providerclient.Clients) middleware.Func {
 			}
 			namesResponse := t.Kind == middleware.Retrieved
 			if !namesResponse && !client.Serves(r.Method, req.Operation()) {
-				return answerAlone(req, client, r)
+				return respondLocally(req, client, r)
 			}
 			newCall := client.NewCall
 			p, err := req.Body.Payload(r)
@@ -93,7 +93,7 @@ func do(ctx context.Context, call *providerclient.Call, attempt *request.Attempt
 
 // respondLocally handles a request that must not be sent to the provider, because it could reach the files and settings
 // of the provider account. It serves the model list itself, and rejects all other requests.
-func answerAlone(req *request.Request, client *providerclient.Client, r *http.Request) (*http.Response, error) {
+func respondLocally(req *request.Request, client *providerclient.Client, r *http.Request) (*http.Response, error) {
 	if r.Method != http.MethodGet || !strings.HasSuffix(r.URL.Path, "/models") {
 		message := "this model serves only POST /v1/" + strings.Join(client.Operations(), ", /v1/")
 		return nil, &request.Error{Status: http.StatusNotFound, Code: "unsupported_operation", Message: message}

@@ -11,18 +11,18 @@ import (
 // ActivateAliasMembers returns the middleware that starts scaled-to-zero models of a shared alias. If a request was due
 // to such a model, that model is activated while another model serves the request. Otherwise it would never receive its
 // portion of the traffic again. A request for a model that fails to start also activates the alias's other models.
-func ActivateAliasMembers(sleepers *coldstart.Models) middleware.Func {
+func ActivateAliasMembers(coldStarts *coldstart.Models) middleware.Func {
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		if !t.Config.Rules(t.Route).SharesAlias {
 			return next
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			if req.Model.BackendToActivate != "" {
-				sleepers.Activate(req.Model.BackendToActivate)
+				coldStarts.Activate(req.Model.BackendToActivate)
 			}
 			if t.Cluster.ScaleToZero.FailsToStart {
 				for _, peer := range req.Model.ScaledToZeroPeers {
-					sleepers.Activate(peer)
+					coldStarts.Activate(peer)
 				}
 			}
 			return next(req, attempt, r)

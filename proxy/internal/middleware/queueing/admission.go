@@ -16,8 +16,8 @@ type admission struct {
 	ticket *queue.Ticket
 	// coldStart counts the request as activity of a model that can scale to zero, and pair is the request's
 	// prefill/decode state. Either can be nil.
-	awake *coldstart.Request
-	pair  *prefilldecode.Request
+	coldStart *coldstart.Request
+	pair      *prefilldecode.Request
 
 	body  io.ReadCloser
 	ended sync.Once
@@ -29,7 +29,7 @@ func (a *admission) end() {
 		// Keep the slot until the prefill call ends, because prefill continues after its client disconnects. Otherwise
 		// impatient clients could give the prefill server an unlimited amount of work.
 		a.pair.AfterCalls(a.ticket.Leave)
-		a.awake.End()
+		a.coldStart.End()
 	})
 }
 

@@ -8,22 +8,22 @@ import (
 )
 
 var (
-	errFull     = busy(request.LimitQueueFull, "the model is busy and its queue is full; try again")
-	errTimedOut = busy(request.LimitQueueTimeout, "the model is busy and the request timed out in the queue; try again")
+	errFull     = busyError(request.LimitQueueFull, "the model is busy and its queue is full; try again")
+	errTimedOut = busyError(request.LimitQueueTimeout, "the model is busy and the request timed out in the queue; try again")
 
-	errHoldFull      = asleep("model_loading", "the model is scaling up from zero and too many requests are waiting for it; try again")
-	errHoldTimeout   = asleep("model_loading", "the model is scaling up from zero and is not ready yet; try again")
-	errUnschedulable = asleep("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
-	errWaitsForQuota = asleep("model_waiting_for_quota", "the model cannot start, because it is waiting for quota in its Kueue queue; try again later")
-	errFailsToStart  = asleep("model_failed", "the model failed to start the last time it was swapped in; check its status for the cause")
-	errGPUsBusy      = asleep("gpus_busy", "the model cannot start, because the GPUs that it needs are in use by a busy model or a model that cannot be swapped out now, or other models are ahead of it; try again later")
+	errColdStartFull    = coldStartError("model_loading", "the model is scaling up from zero and too many requests are waiting for it; try again")
+	errColdStartTimeout = coldStartError("model_loading", "the model is scaling up from zero and is not ready yet; try again")
+	errUnschedulable    = coldStartError("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
+	errWaitsForQuota    = coldStartError("model_waiting_for_quota", "the model cannot start, because it is waiting for quota in its Kueue queue; try again later")
+	errFailsToStart     = coldStartError("model_failed", "the model failed to start the last time it was swapped in; check its status for the cause")
+	errGPUsBusy         = coldStartError("gpus_busy", "the model cannot start, because the GPUs that it needs are in use by a busy model or a model that cannot be swapped out now, or other models are ahead of it; try again later")
 )
 
-func busy(limit, message string) *request.Error {
+func busyError(limit, message string) *request.Error {
 	return &request.Error{Status: http.StatusTooManyRequests, Code: limit, Message: message, Limit: limit}
 }
 
-func asleep(code, message string) *request.Error {
+func coldStartError(code, message string) *request.Error {
 	return &request.Error{Status: http.StatusServiceUnavailable, Code: code, Message: message, Limit: request.LimitColdStart}
 }
 
@@ -40,9 +40,9 @@ func forClient(r *queue.Refusal) error {
 	case r.ScaledToZero && r.Unschedulable:
 		e = errUnschedulable
 	case r.ScaledToZero && r.Reason == queue.Full:
-		e = errHoldFull
+		e = errColdStartFull
 	case r.ScaledToZero:
-		e = errHoldTimeout
+		e = errColdStartTimeout
 	case r.Reason == queue.Stopped:
 		return request.ErrStopping
 	case r.Reason == queue.Down:

@@ -27,47 +27,47 @@ const timeoutWithoutFallback = 5 * time.Minute
 
 // Middleware passes each request through its backend's queue.
 type Middleware struct {
-	queues   *queue.Queues
-	sleepers *coldstart.Models
-	load     *load.Counts
+	queues     *queue.Queues
+	coldStarts *coldstart.Models
+	load       *load.Counts
 }
 
 // New returns the queueing middleware and registers its metrics. The registry can be nil.
-func New(queues *queue.Queues, sleepers *coldstart.Models, counts *load.Counts, registry prometheus.Registerer) *Middleware {
+func New(queues *queue.Queues, coldStarts *coldstart.Models, counts *load.Counts, registry prometheus.Registerer) *Middleware {
 	if registry != nil {
 		registry.MustRegister(collector{queues})
 	}
-	return &Middleware{queues, sleepers, counts}
+	return &Middleware{queues, coldStarts, counts}
 }
 
 func hasQueue(c *routing.Cluster) bool { return c.Balancing.Queue.RequestsPerServer > 0 }
 
-func sleeps(c *routing.Cluster) bool { return c.ScaleToZero.Model != "" }
+func scalesToZero(c *routing.Cluster) bool { return c.ScaleToZero.Model != "" }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(c *request.Config) middleware.Func {
-	sleeping, queued := map[string]coldstart.Backend{}, map[string]queue.Backend{}
+func (m *Middleware) Configure(c *request.Config) middleware.Func {
+	scalingToZero, queued := map[string]coldstart.Backend{}, map[string]queue.Backend{}
 	for name, cluster := range c.Table.Clusters {
-		if !sleeps(cluster) && !hasQueue(cluster) && !cluster.Balancing.ShortPromptsFirst {
+		if !scalesToZero(cluster) && !hasQueue(cluster) && !cluster.Balancing.ShortPromptsFirst {
 			continue
 		}
 		ready := c.HasReadyServer(name)
-		if sleeps(cluster) {
-			sleeping[name] = coldstart.Backend{Settings: cluster.ScaleToZero, Ready: ready}
+		if scalesToZero(cluster) {
+			scalingToZero[name] = coldstart.Backend{Settings: cluster.ScaleToZero, Ready: ready}
 		}
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, ScaleToZero: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
-			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: fairshare.OwnerOf(name),
+			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: m.load.Of(name), Owner: fairshare.OwnerOf(name),
 			IsDown:            c.Clusters[name].IsSurelyDown,
 			ShortPromptsFirst: cluster.Balancing.ShortPromptsFirst, HasPrefill: cluster.Balancing.PrefillDecode != nil,
 		}
 	}
-	l.sleepers.Configure(sleeping)
-	l.queues.Configure(queued)
-	return l.wrap
+	m.coldStarts.Configure(scalingToZero)
+	m.queues.Configure(queued)
+	return m.wrap
 }
 
-func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+func (m *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
 	cluster, isPinned := t.Cluster, t.Kind != middleware.Balanced
 	ordersPrompts := cluster.Balancing.ShortPromptsFirst && !isPinned
 	if !t.IsQueued() && !ordersPrompts {
@@ -78,31 +78,31 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 			return nil, err
 		}
 		wanted := describe(req, attempt, r)
-		awake := l.sleepers.Begin(cluster.Name)
-		if awake != nil {
-			wanted.NotBefore = awake.ServersStableAt
+		coldStart := m.coldStarts.Begin(cluster.Name)
+		if coldStart != nil {
+			wanted.NotBefore = coldStart.ServersStableAt
 		}
 		if isPinned && !wanted.Slot {
-			req.AtEnd(awake.End)
+			req.AtEnd(coldStart.End)
 			return next(req, attempt, r)
 		}
-		attempt.Ticket = l.queues.Enter(cluster.Name, wanted)
-		admitted := &admission{ticket: attempt.Ticket, awake: awake, pair: attempt.Pair}
+		attempt.Ticket = m.queues.Enter(cluster.Name, wanted)
+		admitted := &admission{ticket: attempt.Ticket, coldStart: coldStart, pair: attempt.Pair}
 		if wanted.Slot {
 			defer func() { admitted.endWith(response) }()
 		} else {
 			req.AtEnd(admitted.end) // A WebSocket keeps its model from scaling to zero for as long as it is open.
 		}
-		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
+		if err := m.awaitSlots(cluster, req, attempt, r); err != nil {
 			if req.HasAlternativeBackend && r.Context().Err() == nil {
-				awake.Divert()
+				coldStart.Divert()
 			}
 			return nil, err
 		}
-		if err := l.followPort(cluster, admitted, req, attempt, r); err != nil {
+		if err := m.followPort(cluster, admitted, req, attempt, r); err != nil {
 			return nil, err
 		}
-		if err := l.reserveTokens(req, attempt, r); err != nil {
+		if err := m.reserveTokens(req, attempt, r); err != nil {
 			return nil, err
 		}
 		req.NoteAdmitted()
@@ -147,10 +147,10 @@ func textSize(req *request.Request, r *http.Request) int {
 	return 0
 }
 
-func (l *Middleware) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (m *Middleware) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket := attempt.Ticket
 	if !ticket.Admitted() {
-		return l.awaitTurn(req, attempt, r)
+		return m.waitInQueue(req, attempt, r)
 	}
 	if ticket.Slot && hasQueue(cluster) {
 		observeWait(req, ticket.Priority, 0)
@@ -160,36 +160,36 @@ func (l *Middleware) awaitSlots(cluster *routing.Cluster, req *request.Request, 
 
 // followPort moves a request to a new queue and waits there, if the model's port changed during the wait. A new port
 // means a new backend cluster, which ends the old queue.
-func (l *Middleware) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (m *Middleware) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	attempt.UseLatestServers(req.Config)
 	if attempt.Cluster.Name() == entered.Name {
 		return nil
 	}
 	attempt.Ticket.Leave()
-	attempt.Ticket = l.queues.Enter(attempt.Cluster.Name(), attempt.Ticket.Request)
+	attempt.Ticket = m.queues.Enter(attempt.Cluster.Name(), attempt.Ticket.Request)
 	admitted.ticket = attempt.Ticket
 	if attempt.Ticket.Admitted() {
 		return nil
 	}
-	return l.awaitTurn(req, attempt, r)
+	return m.waitInQueue(req, attempt, r)
 }
 
 // reserveTokens reserves rate limit tokens for a request that has been given its slot. If the request must wait for its
 // rate limit, it yields the slot to other requests and then queues again.
-func (l *Middleware) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (m *Middleware) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	for !req.ReserveTokens() {
 		attempt.Ticket.Yield()
 		if err := req.Usage.Limits.Await(r); err != nil {
 			return err
 		}
-		if err := l.awaitTurn(req, attempt, r); err != nil {
+		if err := m.waitInQueue(req, attempt, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (l *Middleware) awaitTurn(req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (m *Middleware) waitInQueue(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket, reason := attempt.Ticket, "queue"
 	if ticket.Activating() {
 		reason = "cold_start"

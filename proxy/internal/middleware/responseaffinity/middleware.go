@@ -117,8 +117,8 @@ func (c *call) payload() (*payload.Request, error) {
 // send forwards the request with normal load balancing, and also returns the server that responded.
 func (c *call) send() (*http.Response, server, error) {
 	response, err := c.next(c.req, c.req.Attempt, c.r)
-	answered := c.req.Attempt // A fallback may have replaced the attempt.
-	return response, server{answered.Destination, cmp.Or(c.providerURL(answered.Backend()), answered.Server())}, err
+	lastAttempt := c.req.Attempt // A fallback may have replaced the attempt.
+	return response, server{lastAttempt.Destination, cmp.Or(c.providerURL(lastAttempt.Backend()), lastAttempt.Server())}, err
 }
 
 // sendTo forwards the request to the server s, which stores the response with the given ID. No other server is tried if

@@ -9,7 +9,7 @@ import (
 )
 
 // idTranslator replaces the response IDs in a server's response with sealed IDs for one client.
-type ids struct {
+type idTranslator struct {
 	key    *responseid.Key
 	at     responseid.Location
 	client string
@@ -27,7 +27,7 @@ type ids struct {
 // response ID and the previous_response_id.
 const maxKnown = 8
 
-func (t *ids) seal(id string) string {
+func (t *idTranslator) seal(id string) string {
 	if sealed, ok := t.known[id]; ok {
 		return sealed
 	}
@@ -48,7 +48,7 @@ func (t *ids) seal(id string) string {
 }
 
 // replaceIn replaces each known server ID that appears as a whole word in text with the client's ID.
-func (t *ids) replaceIn(text string) string {
+func (t *idTranslator) replaceIn(text string) string {
 	var out strings.Builder
 	inWord := false
 	for text != "" {
@@ -71,7 +71,7 @@ func (t *ids) replaceIn(text string) string {
 }
 
 // knownPrefix returns the known server ID that is the first word of text, or "".
-func (t *ids) knownPrefix(text string) string {
+func (t *idTranslator) knownPrefix(text string) string {
 	for id := range t.known {
 		if rest, found := strings.CutPrefix(text, id); found && (rest == "" || !responseid.IsWordCharacter(rune(rest[0]))) {
 			return id
@@ -81,11 +81,11 @@ func (t *ids) knownPrefix(text string) string {
 }
 
 // translate wraps the response body so that its IDs are replaced while the client reads it.
-func (t *ids) translate(r *http.Response) { jsonrewrite.Response(r, t) }
+func (t *idTranslator) translate(r *http.Response) { jsonrewrite.Response(r, t) }
 
 // Field implements jsonrewrite.Editor. It selects the fields that contain an ID, and error messages, which can quote an
 // ID. Text from the model or the client is never edited.
-func (*ids) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
+func (*idTranslator) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 	switch {
 	case of == jsonrewrite.Event && string(name) == "response":
 		return jsonrewrite.Document
@@ -102,10 +102,10 @@ func (*ids) Field(of jsonrewrite.Role, name []byte) jsonrewrite.Role {
 var eventNames = [][]byte{[]byte(`ponse"`), []byte(`ponse_id"`), []byte(`rror"`), []byte(`ge"`)}
 
 // Hints implements jsonrewrite.Editor.
-func (*ids) Hints() [][]byte { return eventNames }
+func (*idTranslator) Hints() [][]byte { return eventNames }
 
 // Edit implements jsonrewrite.Editor.
-func (t *ids) Edit(role jsonrewrite.Role, text string) string {
+func (t *idTranslator) Edit(role jsonrewrite.Role, text string) string {
 	if role == jsonrewrite.Value {
 		return t.seal(text)
 	}

@@ -33,7 +33,7 @@ func (r inParts) Read(p []byte) (int, error) { return r.Reader.Read(p[:min(len(p
 // translated returns the answer to a request that has sent SENT for resp_1.
 func translated(status int, contentType string, source io.Reader) io.Reader {
 	r := &http.Response{StatusCode: status, Header: http.Header{"Content-Type": {contentType}}, ContentLength: -1, Body: io.NopCloser(source)}
-	(&ids{key: testKey, at: somewhere, known: map[string]string{"resp_1": "SENT"}}).translate(r)
+	(&idTranslator{key: testKey, at: somewhere, known: map[string]string{"resp_1": "SENT"}}).translate(r)
 	return r.Body
 }
 

@@ -53,7 +53,7 @@ func NoModelHas(req *request.Request, id *responseid.ID) error {
 // handle sends the request to the server that stores the response it refers to, if any, and seals the IDs in the
 // server's response.
 func (c *call) handle() (response *http.Response, err error) {
-	t := &ids{key: c.req.Config.ResponseKey, client: c.client(), known: map[string]string{}}
+	t := &idTranslator{key: c.req.Config.ResponseKey, client: c.client(), known: map[string]string{}}
 	if sealed := c.req.Operation().ResponseID; sealed != "" {
 		response, err = t.retrieve(sealed, c)
 	} else {
@@ -66,7 +66,7 @@ func (c *call) handle() (response *http.Response, err error) {
 }
 
 // retrieve sends a request whose path contains a sealed response ID to the server that stores the response.
-func (t *ids) retrieve(sealed string, c *call) (*http.Response, error) {
+func (t *idTranslator) retrieve(sealed string, c *call) (*http.Response, error) {
 	id, at, reason := t.find(sealed, c)
 	if reason != "" {
 		return nil, notFound(sealed, false, reason)
@@ -77,7 +77,7 @@ func (t *ids) retrieve(sealed string, c *call) (*http.Response, error) {
 
 // create sends a request that creates a response. If its body has a sealed previous_response_id, the request goes to
 // the server that stores that response.
-func (t *ids) create(c *call) (*http.Response, error) {
+func (t *idTranslator) create(c *call) (*http.Response, error) {
 	p, err := c.payload()
 	if err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 //
 // A backend other than the original is acceptable if it leads to the same server, as with an adapter of the model or
 // another model of the same provider.
-func (t *ids) find(sealed string, c *call) (id string, found server, reason string) {
+func (t *idTranslator) find(sealed string, c *call) (id string, found server, reason string) {
 	named := c.req.DecryptResponseID(sealed)
 	if !t.key.IsFor(named, t.client) {
 		return "", found, reasonForeign

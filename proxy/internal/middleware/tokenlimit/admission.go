@@ -14,7 +14,7 @@ import (
 // admission takes one request through the rate limits of all its policies, in two steps: arrival counts the request,
 // and start reserves its tokens. It implements request.TokenLimits.
 type admission struct {
-	link     *Middleware
+	owner    *Middleware
 	req      *request.Request
 	counters []counter
 	// step is the step that the request takes next. It is irrelevant once started is true.
@@ -24,7 +24,7 @@ type admission struct {
 	blocker *counter
 	// rejection is the error with which the request was rejected. It is final, so that a fallback cannot bypass a
 	// limit.
-	refusal error
+	rejection error
 }
 
 // counter is a request's rate limit state under one policy.
@@ -36,7 +36,7 @@ type counter struct {
 	// both steps at once has only tokens.
 	arrival, tokens *ratelimit.Reservation
 	// waiter is set while the request is in this counter's queue. waited is the total time that it has waited there.
-	place  *ratelimit.Waiter
+	waiter *ratelimit.Waiter
 	waited time.Duration
 	// hasArrived is true if the request was already counted on another model's route, so that only its tokens remain to
 	// be reserved.
@@ -46,9 +46,9 @@ type counter struct {
 }
 
 // newAdmission returns the admission for a request, or nil if no policy sets a rate limit for it.
-func (l *Middleware) newAdmission(req *request.Request, backendHasQueue bool) *admission {
+func (m *Middleware) newAdmission(req *request.Request, backendHasQueue bool) *admission {
 	needsTokens := req.Usage != nil && req.Operation().Work != inference.NoWork
-	rank, step := l.limiter.NewRank(req.Client.Accounts.Priority()), ratelimit.ArrivalAndStart
+	rank, step := m.limiter.NewRank(req.Client.Accounts.Priority()), ratelimit.ArrivalAndStart
 	var counters []counter
 	for _, a := range req.Client.Accounts {
 		if !a.Limits() {
@@ -67,7 +67,7 @@ func (l *Middleware) newAdmission(req *request.Request, backendHasQueue bool) *a
 	if needsTokens && backendHasQueue {
 		step = ratelimit.Arrival
 	}
-	return &admission{link: l, req: req, counters: counters, step: step}
+	return &admission{owner: m, req: req, counters: counters, step: step}
 }
 
 func limitsOf(a account.Account) ratelimit.Limits {
@@ -80,12 +80,12 @@ func limitsOf(a account.Account) ratelimit.Limits {
 // Reserve tries to take the request's next step, and reports whether it succeeded. It reserves under all policies or
 // under none, so that a request that waits for one limit does not tie up capacity of another.
 func (a *admission) Reserve() bool {
-	if a.started || a.refusal != nil {
+	if a.started || a.rejection != nil {
 		return a.started
 	}
 	defer a.req.EarlyHeader.Edit(a.reportBalances)
 	for i := range a.counters {
-		if hasRoom := a.take(&a.counters[i]); !hasRoom {
+		if hasCapacity := a.take(&a.counters[i]); !hasCapacity {
 			a.blocker = &a.counters[i]
 			a.cancel(a.step)
 			return false
@@ -109,17 +109,17 @@ func (a *admission) take(c *counter) bool {
 		a.takeOrWarn(c, step)
 		return true
 	}
-	return c.reserve(a.link.limiter, step)
+	return c.reserve(a.owner.limiter, step)
 }
 
 // takeOrWarn takes a step under "onLimit: warn", which never blocks the request. It warns only if the limit is really
 // used up, and not merely reserved, because "onLimit: reject" would have waited for the reservations.
 func (a *admission) takeOrWarn(c *counter, step ratelimit.Step) {
-	if hasRoom := c.reserve(a.link.limiter, step); hasRoom {
+	if hasCapacity := c.reserve(a.owner.limiter, step); hasCapacity {
 		return
 	}
 	if !c.decision.UsedUp {
-		c.tokens = a.link.limiter.Overdraw(c.wanted)
+		c.tokens = a.owner.limiter.Overdraw(c.wanted)
 		return
 	}
 	c.warned = true

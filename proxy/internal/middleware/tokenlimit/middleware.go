@@ -67,21 +67,21 @@ func New(storeURL, credentials string, waiting Capacity, log logr.Logger, regist
 }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(*request.Config) middleware.Func { return l.wrap }
+func (m *Middleware) Configure(*request.Config) middleware.Func { return m.wrap }
 
 // ValkeyFailure returns the reason why Valkey cannot be used, or the zero value if there is no failure.
-func (l *Middleware) ValkeyFailure() valkeyerror.Reason { return l.store.Failure() }
+func (m *Middleware) ValkeyFailure() valkeyerror.Reason { return m.store.Failure() }
 
 // Close closes the connection to Valkey.
-func (l *Middleware) Close() { l.store.Close() }
+func (m *Middleware) Close() { m.store.Close() }
 
-func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+func (m *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
 	if len(t.Filters(knownfilters.TokenPolicy)) == 0 {
 		return next
 	}
 	backendHasQueue := t.IsQueued()
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		a := l.newAdmission(req, backendHasQueue)
+		a := m.newAdmission(req, backendHasQueue)
 		if a == nil {
 			return next(req, attempt, r)
 		}

@@ -30,9 +30,9 @@ type Capacity struct {
 // arrive takes the request's first step, and waits for capacity if the policies allow that. The request keeps its
 // position in a counter's queue until its reservation has succeeded, so that the next request cannot overtake it.
 func (a *admission) arrive(r *http.Request) error {
-	defer a.leaveLines()
+	defer a.leaveQueues()
 	for !a.Reserve() {
-		if err := a.awaitRoom(r); err != nil {
+		if err := a.awaitCapacity(r); err != nil {
 			return err
 		}
 		a.req.Attempt.UseLatestServers(a.req.Config)
@@ -43,50 +43,50 @@ func (a *admission) arrive(r *http.Request) error {
 // Await waits until the limit that blocked the request has capacity. It then leaves that limit's queue, because the
 // request may have to wait for a slot next.
 func (a *admission) Await(r *http.Request) error {
-	defer a.leaveLines()
-	return a.awaitRoom(r)
+	defer a.leaveQueues()
+	return a.awaitCapacity(r)
 }
 
 // awaitCapacity waits until the blocking counter has capacity, or returns the error that rejects the request. A
 // rejected request is not charged under any policy.
-func (a *admission) awaitRoom(r *http.Request) error {
-	if a.refusal != nil {
-		return a.refusal
+func (a *admission) awaitCapacity(r *http.Request) error {
+	if a.rejection != nil {
+		return a.rejection
 	}
 	c := a.blocker
 	if c.isWorthWaiting(c.decision, a.timeLeft(c)) {
-		a.refusal = a.waitInLine(c, r)
+		a.rejection = a.waitInQueue(c, r)
 	}
-	if a.refusal == nil && c.decision.Exceeded {
+	if a.rejection == nil && c.decision.Exceeded {
 		a.record(c, account.Rejected)
-		a.refusal = rateLimited(c.exceededLimit(), c.decision)
+		a.rejection = rateLimited(c.exceededLimit(), c.decision)
 	}
-	if a.refusal != nil {
+	if a.rejection != nil {
 		a.cancel(ratelimit.ArrivalAndStart)
 	}
-	return a.refusal
+	return a.rejection
 }
 
 // waitInQueue waits in the counter's queue, and stores the outcome in c.decision. It returns an error only if the
 // request itself has failed or ended.
-func (a *admission) waitInLine(c *counter, r *http.Request) error {
+func (a *admission) waitInQueue(c *counter, r *http.Request) error {
 	req := a.req
 	if err := request.LoadBeforeWait(req.Attempt, r); err != nil {
 		return err
 	}
-	if c.place == nil {
-		a.leaveLines()
-		c.place = a.link.limiter.Join(c.wanted, c.decision, c.maxLineLength())
+	if c.waiter == nil {
+		a.leaveQueues()
+		c.waiter = a.owner.limiter.Join(c.wanted, c.decision, c.maxQueueLength())
 	}
-	if c.place == nil {
+	if c.waiter == nil {
 		return nil
 	}
-	size := max(req.Body.Memory(), a.link.minWaitingSize)
-	claim := a.link.waiting.NewReservation(fairshare.OwnerOf(req.Attempt.Backend()), evictable{c.place})
-	if fits := claim.Grow(size); !fits {
+	size := max(req.Body.Memory(), a.owner.minWaitingSize)
+	reservation := a.owner.waiting.NewReservation(fairshare.OwnerOf(req.Attempt.Backend()), evictable{c.waiter})
+	if fits := reservation.Grow(size); !fits {
 		return nil
 	}
-	defer claim.Shrink(size)
+	defer reservation.Shrink(size)
 	if !c.queued {
 		c.queued = true
 		c.Count(account.Queued)
@@ -98,16 +98,16 @@ func (a *admission) waitInLine(c *counter, r *http.Request) error {
 	deadline := start.Add(a.timeLeft(c))
 	ctx, cancel := context.WithDeadline(r.Context(), deadline)
 	defer cancel()
-	c.decision = c.place.Await(ctx, func(d ratelimit.Decision) bool { return c.isWorthWaiting(d, time.Until(deadline)) })
+	c.decision = c.waiter.Await(ctx, func(d ratelimit.Decision) bool { return c.isWorthWaiting(d, time.Until(deadline)) })
 	c.waited += time.Since(start)
 	return r.Context().Err()
 }
 
-func (a *admission) leaveLines() {
+func (a *admission) leaveQueues() {
 	for i := range a.counters {
-		if c := &a.counters[i]; c.place != nil {
-			c.place.Leave()
-			c.place = nil
+		if c := &a.counters[i]; c.waiter != nil {
+			c.waiter.Leave()
+			c.waiter = nil
 		}
 	}
 }
@@ -123,10 +123,10 @@ func (a *admission) timeLeft(c *counter) time.Duration {
 	if c.OnLimit == tokenpolicy.Queue {
 		return time.Duration(c.QueueSeconds)*time.Second - c.waited
 	}
-	return a.link.reservationWait - c.waited
+	return a.owner.reservationWait - c.waited
 }
 
-func (c *counter) maxLineLength() int {
+func (c *counter) maxQueueLength() int {
 	if c.OnLimit == tokenpolicy.Queue {
 		return int(c.QueueLength)
 	}
@@ -134,6 +134,6 @@ func (c *counter) maxLineLength() int {
 }
 
 // evictable is the fairshare.Holder for a waiting request. Evicting the request removes it from its rate limit's queue.
-type evictable struct{ place *ratelimit.Waiter }
+type evictable struct{ waiter *ratelimit.Waiter }
 
-func (e evictable) Evict(*fairshare.Pool) { e.place.Leave() }
+func (e evictable) Evict(*fairshare.Pool) { e.waiter.Leave() }

@@ -22,12 +22,12 @@ import (
 // maxRIDs limits the work for one batch request. The IDs of a larger batch are forwarded unchanged.
 const maxRIDs = 4096
 
-func (l *Middleware) sendWithRID(req *request.Request, attempt *request.Attempt, r *http.Request, p *payload.Request, next middleware.Handler) (*http.Response, error) {
+func (m *Middleware) sendWithRID(req *request.Request, attempt *request.Attempt, r *http.Request, p *payload.Request, next middleware.Handler) (*http.Response, error) {
 	rid := gjson.ParseBytes(p.Raw(payload.RID))
 	if rid.Get("#").Int() > maxRIDs {
 		return next(req, attempt, r)
 	}
-	release, inUse := l.rids.claim(attempt.Backend(), rid.Array())
+	release, inUse := m.rids.reserve(attempt.Backend(), rid.Array())
 	req.AtEnd(release)
 	if !inUse {
 		return next(req, attempt, r)
@@ -56,7 +56,7 @@ type ridKey struct {
 
 // reserve marks the IDs that are free as used, until release is called. inUse is true if any of the IDs was already in
 // use.
-func (o *openRIDs) claim(backend string, ids []gjson.Result) (release func(), inUse bool) {
+func (o *openRIDs) reserve(backend string, ids []gjson.Result) (release func(), inUse bool) {
 	var claimed []ridKey
 	for _, id := range ids {
 		key := ridKey{backend, affinity.Hash(id.Str)}

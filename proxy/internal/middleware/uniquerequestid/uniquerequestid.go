@@ -28,9 +28,9 @@ type Middleware struct{ rids openRIDs }
 func New() *Middleware { return &Middleware{} }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(*request.Config) middleware.Func { return l.wrap }
+func (m *Middleware) Configure(*request.Config) middleware.Func { return m.wrap }
 
-func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
+func (m *Middleware) wrap(t middleware.Target, next middleware.Handler) middleware.Handler {
 	if !t.Config.IsEngine(t.Destination.Cluster) {
 		return next
 	}
@@ -62,7 +62,7 @@ func (l *Middleware) wrap(t middleware.Target, next middleware.Handler) middlewa
 				return nil, err
 			}
 		case p.Has(payload.RID):
-			return l.sendWithRID(req, attempt, r, p, next)
+			return m.sendWithRID(req, attempt, r, p, next)
 		}
 		return next(req, attempt, r)
 	}
@@ -82,9 +82,9 @@ func mayHaveID(content *body.Body) bool {
 // itself. vLLM matches the two calls by their request ID. Such calls contain KV transfer parameters or, with the
 // P2pNcclConnector, have the addresses of both servers in the ID.
 func isHalfOfPair(id string, p *payload.Request) bool {
-	const member = "kv_transfer_params"
+	const field = "kv_transfer_params"
 	if strings.Contains(id, "___decode_addr_") {
 		return true
 	}
-	return bytes.Contains(p.Data, []byte(member)) && gjson.GetBytes(p.Data, member).IsObject()
+	return bytes.Contains(p.Data, []byte(field)) && gjson.GetBytes(p.Data, field).IsObject()
 }

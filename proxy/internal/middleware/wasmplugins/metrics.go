@@ -21,8 +21,8 @@ func (*Middleware) Describe(out chan<- *prometheus.Desc) {
 }
 
 // Collect implements prometheus.Collector.
-func (l *Middleware) Collect(out chan<- prometheus.Metric) {
-	for _, p := range *l.current.Load() {
+func (mw *Middleware) Collect(out chan<- prometheus.Metric) {
+	for _, p := range *mw.current.Load() {
 		p = p.inForce()
 		out <- prometheus.MustNewConstMetric(pluginFailures, prometheus.CounterValue, float64(p.failures.Load()), p.Name)
 		if !p.loaded() || p.err != nil {

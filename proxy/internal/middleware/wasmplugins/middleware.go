@@ -48,8 +48,8 @@ func New(memory int64, log logr.Logger, registry prometheus.Registerer) *Middlew
 }
 
 // Configure implements middleware.Middleware.
-func (l *Middleware) Configure(c *request.Config) middleware.Func {
-	byPolicy := l.update(c.Table)
+func (mw *Middleware) Configure(c *request.Config) middleware.Func {
+	byPolicy := mw.update(c.Table)
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {
 		for _, f := range slices.Backward(t.Filters(knownfilters.Wasm)) {
 			next = byPolicy[f.Policy].wrap(f, next)
@@ -59,7 +59,7 @@ func (l *Middleware) Configure(c *request.Config) middleware.Func {
 }
 
 // Close shuts down all plugins.
-func (l *Middleware) Close() { l.update(&routing.Table{}) }
+func (mw *Middleware) Close() { mw.update(&routing.Table{}) }
 
 func (p *plugin) wrap(f *routing.Filter, next middleware.Handler) middleware.Handler {
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {

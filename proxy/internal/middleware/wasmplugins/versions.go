@@ -33,22 +33,22 @@ type plugin struct {
 }
 
 // update loads new and changed plugins, retires removed plugins, and returns all current plugins by policy name.
-func (l *Middleware) update(t *routing.Table) map[string]*plugin {
-	last, next := *l.current.Load(), map[string]*plugin{}
+func (mw *Middleware) update(t *routing.Table) map[string]*plugin {
+	last, next := *mw.current.Load(), map[string]*plugin{}
 	for _, f := range t.Filters {
 		if f.Name != knownfilters.Wasm {
 			continue
 		}
 		p := last[f.Policy]
 		if p == nil || !p.implements(f) {
-			p = l.load(f, p)
+			p = mw.load(f, p)
 		}
 		if len(f.Secret) > 0 {
 			p.source = f
 		}
 		next[f.Policy] = p
 	}
-	l.current.Store(&next)
+	mw.current.Store(&next)
 	for name, p := range last {
 		if next[name] == nil {
 			p.retire()
@@ -59,7 +59,7 @@ func (l *Middleware) update(t *routing.Table) map[string]*plugin {
 
 // load starts loading a new version of a plugin in the background, and returns it. last is the version that it
 // replaces, or nil.
-func (l *Middleware) load(f *routing.Filter, last *plugin) *plugin {
+func (mw *Middleware) load(f *routing.Filter, last *plugin) *plugin {
 	loading, done := context.WithCancel(context.Background())
 	p := &plugin{source: f, loading: loading}
 	p.previous.Store(last)
@@ -77,10 +77,10 @@ func (l *Middleware) load(f *routing.Filter, last *plugin) *plugin {
 			p.compiled, p.err = wasm.Compile(f.Secret)
 		}
 		if p.err == nil {
-			p.module, p.err = p.compiled.Start(p.Plugin, l.memory, l.log)
+			p.module, p.err = p.compiled.Start(p.Plugin, mw.memory, mw.log)
 		}
 		if p.err != nil {
-			l.log.Error(p.err, "Cannot load a plugin", "plugin", p.Name)
+			mw.log.Error(p.err, "Cannot load a plugin", "plugin", p.Name)
 		}
 		done()
 		p.previous.Store(nil)

@@ -95,10 +95,10 @@ func (v value) each(f func(value)) {
 	})
 }
 
-func (v value) member(name string) value { return value{v.Get(name), v.path + "." + name, v.err} }
+func (v value) field(name string) value { return value{v.Get(name), v.path + "." + name, v.err} }
 
 // fields requires the value to be an object, and calls f for each of its fields. It stops at the first error.
-func (v value) members(f func(name string, member value)) {
+func (v value) fields(f func(name string, field value)) {
 	v.require(v.IsObject(), "an object")
 	if *v.err != nil {
 		return
@@ -121,18 +121,18 @@ var innerHints = []string{
 // object returns the object's fields that have the given names. It records an error for any other field, unless that
 // field can be ignored without changing what the request asks for.
 func (v value) object(names ...string) map[string]value {
-	members := make(map[string]value, len(names))
+	fields := make(map[string]value, len(names))
 	for _, name := range names {
-		members[name] = value{path: v.path + "." + name, err: v.err}
+		fields[name] = value{path: v.path + "." + name, err: v.err}
 	}
-	v.members(func(name string, member value) {
-		if _, known := members[name]; known {
-			members[name] = member
-		} else if !parameters.Optional(name, member.Result) && !slices.Contains(innerHints, name) {
-			member.unsupported()
+	v.fields(func(name string, field value) {
+		if _, known := fields[name]; known {
+			fields[name] = field
+		} else if !parameters.Optional(name, field.Result) && !slices.Contains(innerHints, name) {
+			field.unsupported()
 		}
 	})
-	return members
+	return fields
 }
 
 // list is a comma-separated sequence of JSON array items or object fields, without the enclosing brackets.

@@ -51,7 +51,7 @@ func addMessages(out *list, messages value, instruction, cache string) {
 }
 
 func message(m value) (role string, blocks list) {
-	role = m.member("role").oneOf("system", "developer", "user", "assistant", "tool")
+	role = m.field("role").oneOf("system", "developer", "user", "assistant", "tool")
 	switch role {
 	case "user":
 		return role, content(m.object("role", "content")["content"], "text", "image_url", "file")
@@ -82,7 +82,7 @@ func content(v value, types ...string) (blocks list) {
 		return blocks
 	}
 	v.each(func(part value) {
-		kind := part.member("type").oneOf(types...)
+		kind := part.field("type").oneOf(types...)
 		switch body := part.object("type", kind)[kind]; kind {
 		case "image_url":
 			blocks.addf(`{"type":"image","source":%s}`, source(body.object("url")["url"]))
@@ -110,7 +110,7 @@ func addToolUse(blocks *list, call value) {
 	arguments := f["arguments"]
 	input := cmp.Or(strings.TrimSpace(arguments.Str), "{}")
 	arguments.require(arguments.Type == gjson.String && input[0] == '{' && json.Valid([]byte(input)), "a string with a JSON object")
-	blocks.addf(`{"type":"tool_use","id":%q,"name":%s,"input":%s}`, callID(call.member("id")), f["name"].text(), input)
+	blocks.addf(`{"type":"tool_use","id":%q,"name":%s,"input":%s}`, callID(call.field("id")), f["name"].text(), input)
 }
 
 var notInIDs = regexp.MustCompile(`[^a-zA-Z0-9_-]`)

@@ -122,7 +122,7 @@ func responseFormat(format value) (schema []byte, instruction string) {
 	if !format.set() {
 		return nil, ""
 	}
-	switch format.member("type").oneOf("text", "json_object", "json_schema") {
+	switch format.field("type").oneOf("text", "json_object", "json_schema") {
 	case "json_object":
 		return nil, fmt.Sprintf(onlyJSON, "one JSON object", "")
 	case "json_schema":
@@ -190,7 +190,7 @@ func addTools(out *list, in map[string]value) {
 // function returns the "function" field of a tool, tool choice or tool call. further names the fields that v may have
 // besides "type" and "function".
 func function(v value, further ...string) value {
-	if kind := v.member("type"); kind.set() {
+	if kind := v.field("type"); kind.set() {
 		kind.oneOf("function")
 	}
 	return v.object(append(further, "type", "function")...)["function"]

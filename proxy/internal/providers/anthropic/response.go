@@ -86,23 +86,23 @@ func Response(data []byte, wanted Wanted, now time.Time) ([]byte, error) {
 			}
 		}
 	}
-	answer := object{"role": "assistant", "content": text.String(), "refusal": nil}
+	reply := object{"role": "assistant", "content": text.String(), "refusal": nil}
 	if wanted.JSON {
-		answer["content"] = new(fence).strip(text.String())
+		reply["content"] = new(fence).strip(text.String())
 	}
 	if len(calls) > 0 {
-		answer["tool_calls"] = calls
+		reply["tool_calls"] = calls
 		if text.Len() == 0 {
-			answer["content"] = nil
+			reply["content"] = nil
 		}
 	}
 	if reasoning.Len() > 0 {
-		answer["reasoning_content"] = reasoning.String()
+		reply["reasoning_content"] = reasoning.String()
 	}
 	var used usage
 	used.update(in.Get("usage"))
 	out := envelope("chat.completion", in, now)
-	out["choices"] = []object{{"index": 0, "message": answer, "logprobs": nil, "finish_reason": finishReason(in.Get("stop_reason").Str)}}
+	out["choices"] = []object{{"index": 0, "message": reply, "logprobs": nil, "finish_reason": finishReason(in.Get("stop_reason").Str)}}
 	out["usage"] = used.openAI()
 	return encode(out), nil
 }

@@ -35,11 +35,11 @@ func strictSchema(schema value, about string, depth int) []byte {
 	// the object, so they move into the description. Otherwise they replace the type.
 	hasProperties := schema.Get("properties").Exists()
 	alternatives := !hasProperties && (schema.Get("anyOf").Exists() || schema.Get("oneOf").Exists())
-	schema.members(func(name string, v value) {
+	schema.fields(func(name string, v value) {
 		switch {
 		case name == "properties", name == "$defs", name == "definitions":
 			var schemas list
-			v.members(func(name string, v value) { schemas.addf("%s:%s", encode(name), strictSchema(v, "", depth+1)) })
+			v.fields(func(name string, v value) { schemas.addf("%s:%s", encode(name), strictSchema(v, "", depth+1)) })
 			out.addf("%q:{%s}", name, schemas)
 		case name == "allOf", alternatives && (name == "anyOf" || name == "oneOf"):
 			var schemas list

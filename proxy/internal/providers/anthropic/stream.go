@@ -19,7 +19,7 @@ import (
 // Stream translates a Messages API event stream into chat completion chunks, and passes on each event as soon as it
 // arrives. If source ends before the message is complete, the reader returns io.ErrUnexpectedEOF.
 func Stream(source io.Reader, wanted Wanted, now time.Time) io.Reader {
-	return &stream{source: source, wanted: wanted, now: now, calls: map[int64]*call{}}
+	return &stream{source: source, wanted: wanted, now: now, calls: map[int64]*streamedToolCall{}}
 }
 
 type stream struct {
@@ -37,11 +37,11 @@ type stream struct {
 	stopReason string
 	fence      fence
 	// calls holds the tool calls by the index of their content block.
-	calls map[int64]*call
+	calls map[int64]*streamedToolCall
 	ended bool
 }
 
-type call struct {
+type streamedToolCall struct {
 	// index is the call's position among the tool calls, not among all content blocks.
 	index int
 	// input is sent when the content block ends, and is cleared once real arguments have been sent. Clients expect {}
@@ -117,7 +117,7 @@ func (s *stream) translateBlock(kind string, in gjson.Result) {
 			s.sendText(block)
 			return
 		}
-		c = &call{index: len(s.calls), input: "{}"}
+		c = &streamedToolCall{index: len(s.calls), input: "{}"}
 		start := toolCall(block, "")
 		if input := block.Get("input"); input.IsObject() && !parameters.Equal(input, "{}") {
 			start, c.input = toolCall(block, input.Raw), ""
@@ -149,7 +149,7 @@ func (s *stream) sendText(part gjson.Result) {
 	}
 }
 
-func (s *stream) sendArguments(c *call, part string) {
+func (s *stream) sendArguments(c *streamedToolCall, part string) {
 	if part != "" {
 		c.input = ""
 		s.sendDelta(object{"tool_calls": []object{{"index": c.index, "function": object{"arguments": part}}}}, nil)

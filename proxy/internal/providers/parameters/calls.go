@@ -11,7 +11,7 @@ import (
 // maxCallID is the maximum length of a tool call ID that OpenAI accepts.
 const maxCallID = 40
 
-var refusesCalls = regexp.MustCompile(`tool_calls\S*: (empty array|string too long)`)
+var rejectedToolCalls = regexp.MustCompile(`tool_calls\S*: (empty array|string too long)`)
 
 // repairCalls returns the Edits that fix two things that OpenAI rejects in a conversation's earlier responses from an
 // engine: empty tool call lists and long tool call IDs.

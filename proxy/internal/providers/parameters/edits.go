@@ -64,7 +64,7 @@ func (e Edits) Object(object gjson.Result) []byte {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		if value := nested[name].inside(values[name]); value != "" {
+		if value := nested[name].applyToValue(values[name]); value != "" {
 			key, _ := json.Marshal(name) // Encoding a string cannot fail.
 			add(string(key), value)
 		}
@@ -74,7 +74,7 @@ func (e Edits) Object(object gjson.Result) []byte {
 
 // applyToValue applies the edits to the fields of a raw JSON value. A value that is not an object is replaced with an
 // object only if the edits set a field.
-func (e Edits) inside(value string) string {
+func (e Edits) applyToValue(value string) string {
 	if len(e) == 0 {
 		return value
 	}

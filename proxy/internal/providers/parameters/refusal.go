@@ -16,15 +16,15 @@ var (
 	// which the client must correct.
 	unsupported = regexp.MustCompile(`(?i)unsupported|not support|deprecated|unrecognized|unknown (parameter|field|name)|not permitted|only allowed|empty array`)
 	// maxOutputTokens extracts a model's output token limit from OpenAI's and Anthropic's error messages.
-	longestAnswer = regexp.MustCompile(`at most (\d+) completion tokens|(\d+), which is the maximum allowed number of output tokens`)
-	notInNames    = regexp.MustCompile(`\W+`)
+	maxOutputTokens = regexp.MustCompile(`at most (\d+) completion tokens|(\d+), which is the maximum allowed number of output tokens`)
+	notInNames      = regexp.MustCompile(`\W+`)
 )
 
 // Refused returns the Edits that remove, rename or lower the request fields that a provider's error message complains
 // about. It makes only edits that do not change what the request asks for.
 func Refused(data []byte, operation, message string) Edits {
 	request, edits := Parse(data), Edits{}
-	if match := longestAnswer.FindStringSubmatch(message); match != nil {
+	if match := maxOutputTokens.FindStringSubmatch(message); match != nil {
 		most := gjson.Parse(cmp.Or(match[1], match[2]))
 		for _, name := range []string{olderLimit, newerLimit} {
 			if request.Get(name).Num > most.Num {
@@ -33,7 +33,7 @@ func Refused(data []byte, operation, message string) Edits {
 		}
 		return edits
 	}
-	if refusesCalls.MatchString(message) {
+	if rejectedToolCalls.MatchString(message) {
 		return repairCalls(request)
 	}
 	// Ignore the message's other sentences, which give advice and name what the model does support.

@@ -27,7 +27,7 @@ var ErrTimeout = errors.New("spec.timeout of the AIService has expired")
 // Do sends the request, with retries and corrections if needed, and returns the response for the client.
 func (c *Call) Do(ctx context.Context) (*http.Response, error) {
 	for {
-		response, err := c.repeat(ctx)
+		response, err := c.sendWithRetries(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -40,7 +40,7 @@ func (c *Call) Do(ctx context.Context) (*http.Response, error) {
 }
 
 // sendWithRetries sends the current body, and repeats it after retryable failures until no retries are left.
-func (c *Call) repeat(ctx context.Context) (*http.Response, error) {
+func (c *Call) sendWithRetries(ctx context.Context) (*http.Response, error) {
 	content, err := body.FromBytes(c.data, c.Budget)
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 		r.Body, r.GetBody = &sentOnce{content: content.Clone()}, func() (io.ReadCloser, error) { return &sentOnce{content: content.Clone()}, nil }
 	}
 	span := c.Span.StartSend(ctx, c.call, client.Host()) // The span is not propagated, so the provider does not learn the trace's IDs.
-	answer, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
+	watcher, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
 	response, err := client.connections(time.Now()).RoundTrip(r)
 	watched.timer.Stop()
 	if err == nil {
@@ -84,7 +84,7 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 			responsewatch.Decompress(response)
 		}
 	}
-	response, err = answer.Follow(response, err, true)
+	response, err = watcher.Follow(response, err, true)
 	span.Follow(response, err)
 	if err != nil {
 		cancel(err)

@@ -33,7 +33,7 @@ type Clients struct {
 	// Dial opens the connections to providers and to the HTTP proxy.
 	Dial egress.Dial
 
-	exit     atomic.Pointer[egressConfig]
+	egress   atomic.Pointer[egressConfig]
 	attempts *prometheus.CounterVec
 
 	mu sync.Mutex
@@ -52,7 +52,7 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 				"`none` if the provider did not respond.",
 		}, []string{"aiservice", "code"}),
 	}
-	c.exit.Store(&egressConfig{guard: guard})
+	c.egress.Store(&egressConfig{guard: guard})
 	c.Dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
 		return tcpconn.Dialer{Timeout: connectTimeout, LostAfter: tcpconn.LostAfter, Control: check}.Dial(ctx, address)
 	}
@@ -60,14 +60,14 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 }
 
 // HTTPProxy returns the corporate HTTP proxy and its certificate authorities from the latest configuration.
-func (c *Clients) HTTPProxy() egress.Proxy { return c.exit.Load().proxy }
+func (c *Clients) HTTPProxy() egress.Proxy { return c.egress.Load().proxy }
 
 // Configure creates, replaces and removes Clients to match the AIServices in a routing table. In-flight requests are
 // not interrupted.
 func (c *Clients) Configure(t *routing.Table) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.exit.Store(c.exit.Load().after(t))
+	c.egress.Store(c.egress.Load().updatedFor(t))
 	next := map[string]*Client{}
 	for _, f := range t.Filters {
 		if old := c.clients[f.Policy]; old != nil && old.filter == f {
@@ -108,7 +108,7 @@ type Client struct {
 	mu        sync.Mutex
 	transport *egress.Transport
 	// egress is the egress configuration for which transport was built.
-	exit    *egressConfig
+	egress  *egressConfig
 	renewAt time.Time
 }
 
@@ -135,16 +135,16 @@ func (c *Client) Host() string { return c.base.Host }
 func (c *Client) connections(now time.Time) *egress.Transport {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	exit := c.clients.exit.Load()
-	if now.Before(c.renewAt) && exit == c.exit {
+	config := c.clients.egress.Load()
+	if now.Before(c.renewAt) && config == c.egress {
 		return c.transport
 	}
 	if c.transport != nil {
 		go c.transport.CloseIdleConnections()
 	}
-	c.renewAt, c.exit = now.Add(connectionAge), exit
-	way := egress.Options{Guard: exit.guard, Proxy: exit.proxy, Authorities: string(c.Authorities), Dial: c.clients.Dial}
-	c.transport = egress.NewTransport(way, &http.Transport{
+	c.renewAt, c.egress = now.Add(connectionAge), config
+	options := egress.Options{Guard: config.guard, Proxy: config.proxy, Authorities: string(c.Authorities), Dial: c.clients.Dial}
+	c.transport = egress.NewTransport(options, &http.Transport{
 		TLSHandshakeTimeout:    connectTimeout,
 		ForceAttemptHTTP2:      true,
 		DisableCompression:     true,

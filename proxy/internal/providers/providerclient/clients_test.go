@@ -21,10 +21,10 @@ func TestRangesOfTheClusterFollowTheConfiguration(t *testing.T) {
 			table.Filters["ranges"] = &routing.Filter{Name: egress.ClusterFilter, Config: []byte(step.ranges)}
 		}
 		c.Configure(table)
-		if err := c.exit.Load().guard.Control("tcp", "34.118.224.1:80", nil); errors.Is(err, egress.ErrRefused) != step.refused {
+		if err := c.egress.Load().guard.Control("tcp", "34.118.224.1:80", nil); errors.Is(err, egress.ErrRefused) != step.refused {
 			t.Errorf("%+v: got %v", step, err)
 		}
-		if err := c.exit.Load().guard.Control("tcp", "34.118.224.9:80", nil); err != nil {
+		if err := c.egress.Load().guard.Control("tcp", "34.118.224.9:80", nil); err != nil {
 			t.Errorf("%+v: an allowed address gets %v", step, err)
 		}
 	}

@@ -20,8 +20,8 @@ type egressFilters struct{ clusterRanges, proxy, login *routing.Filter }
 // updatedFor returns the egress configuration for a routing table. It returns e itself if nothing has changed, so that
 // existing connections are kept. It also returns e if a filter cannot be parsed, because the previous settings are
 // better than none.
-func (e *egressConfig) after(t *routing.Table) *egressConfig {
-	next := &egressConfig{guard: egress.Guard{Private: e.guard.Private}, from: exitFiltersOf(t)}
+func (e *egressConfig) updatedFor(t *routing.Table) *egressConfig {
+	next := &egressConfig{guard: egress.Guard{Private: e.guard.Private}, from: egressFiltersOf(t)}
 	if next.from == e.from {
 		return e
 	}
@@ -42,7 +42,7 @@ func (e *egressConfig) after(t *routing.Table) *egressConfig {
 	return next
 }
 
-func exitFiltersOf(t *routing.Table) (found egressFilters) {
+func egressFiltersOf(t *routing.Table) (found egressFilters) {
 	for _, f := range t.Filters {
 		switch f.Name {
 		case egress.ClusterFilter:

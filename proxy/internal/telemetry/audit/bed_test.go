@@ -216,8 +216,8 @@ func (b *bed) requestTo(owner fairshare.Owner, promptSize int) bool {
 	r, err := b.begin(owner, promptSize)
 	if err == nil {
 		r.End(&Facts{})
-	} else if r.claim != nil {
-		b.buffer.release(r.claim) // The tests count only the records of served requests.
+	} else if r.reservation != nil {
+		b.buffer.release(r.reservation) // The tests count only the records of served requests.
 	}
 	return err == nil
 }

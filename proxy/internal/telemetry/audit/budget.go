@@ -45,12 +45,12 @@ type budgetReservation struct {
 	size   int
 }
 
-func (c *budgetReservation) resize(size int) {
-	b, change := c.budget, size-c.size
-	c.size = size
+func (r *budgetReservation) resize(size int) {
+	b, change := r.budget, size-r.size
+	r.size = size
 	b.used += change
-	addTo(b.byModel, c.owner, change)
-	addTo(b.byNamespace, c.owner.Namespace, change)
+	addTo(b.byModel, r.owner, change)
+	addTo(b.byNamespace, r.owner.Namespace, change)
 }
 
 func addTo[K comparable](amounts map[K]int, key K, change int) {

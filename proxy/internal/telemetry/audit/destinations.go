@@ -54,7 +54,7 @@ func (l *Log) Configure(wanted *auditlog.Destination, httpProxy egress.Proxy) {
 			l.start(wanted)
 		}
 		if wanted != nil {
-			l.want(wanted)
+			l.requestSwitch(wanted)
 		}
 	}
 	l.mu.Unlock()
@@ -91,7 +91,7 @@ func (l *Log) followFlags() {
 	case l.current.Endpoint == l.settings.Endpoint:
 		d := l.readFlags()
 		d.UseProxy = l.current.UseProxy
-		l.want(d)
+		l.requestSwitch(d)
 	default:
 		l.dropCandidate() // The Pod has already switched away from the endpoint in its flags.
 	}
@@ -119,7 +119,7 @@ func (l *Log) readFlags() *auditlog.Destination {
 }
 
 // requestSwitch makes d the candidate and starts probing it, unless d is already in use or being probed.
-func (l *Log) want(d *auditlog.Destination) {
+func (l *Log) requestSwitch(d *auditlog.Destination) {
 	e := l.newEndpoint(d)
 	switch {
 	case e.equals(l.current):
@@ -132,7 +132,7 @@ func (l *Log) want(d *auditlog.Destination) {
 		ctx, cancel := context.WithCancel(l.ctx)
 		c := &candidate{endpoint: e, id: d.ID, cancel: cancel}
 		l.candidate = c
-		l.workers.Go(func() { l.try(ctx, c) })
+		l.workers.Go(func() { l.probeCandidate(ctx, c) })
 	}
 }
 
@@ -145,11 +145,11 @@ func (l *Log) dropCandidate() {
 
 // probeCandidate probes a candidate endpoint until it works or is dropped. It runs concurrently with the exporter, so
 // that neither endpoint can delay the other.
-func (l *Log) try(ctx context.Context, c *candidate) {
+func (l *Log) probeCandidate(ctx context.Context, c *candidate) {
 	for delays := l.newBackoff(); ; {
 		result := c.export(ctx, l.envelope.wrap(newProbe()))
 		c.disconnect() // The exporter opens its own connection.
-		if isOver := l.concludeTrial(ctx, c, result); isOver {
+		if isOver := l.handleCandidateProbe(ctx, c, result); isOver {
 			return
 		}
 		select {
@@ -160,7 +160,7 @@ func (l *Log) try(ctx context.Context, c *candidate) {
 	}
 }
 
-func (l *Log) concludeTrial(ctx context.Context, c *candidate, result outcome) (isOver bool) {
+func (l *Log) handleCandidateProbe(ctx context.Context, c *candidate, result outcome) (isOver bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	defer l.checkStarted()

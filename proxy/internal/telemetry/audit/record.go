@@ -52,8 +52,8 @@ type Record struct {
 	mirrors []string
 	// reservation is nil until the record has space in the buffer. fixed is the part of that space that holds the
 	// prompt and metadata, and that the response cannot use.
-	claim *budgetReservation
-	fixed int
+	reservation *budgetReservation
+	fixed       int
 	// isBodyReleased is true once it is too late to read the prompt. isStarved is true if the buffer ran out of space
 	// for the response.
 	isBodyReleased, isStarved, isEnded bool
@@ -62,7 +62,7 @@ type Record struct {
 // contentLimit returns the maximum combined size of the prompt and the response in one record.
 func (l *Log) contentLimit() int { return int(l.settings.MaxRecordSize) - batchEnvelope - metadataSize }
 
-func (l *Log) leastReservation() int { return metadataSize + min(responseReserve, l.contentLimit()) }
+func (l *Log) minReservation() int { return metadataSize + min(responseReserve, l.contentLimit()) }
 
 // Begin returns the Record of a request. It takes no space in the buffer yet.
 func (l *Log) Begin(operation *inference.Operation, prompt Prompt) *Record {
@@ -81,7 +81,7 @@ func (r *Record) Check(ctx context.Context, owner fairshare.Owner) error {
 	acceptsRequests := l.acceptsRequests(ctx)
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.isServed() || acceptsRequests && l.buffer.wouldFit(&l.buffer.served, owner, l.leastReservation(), forNewRecords) {
+	if r.isServed() || acceptsRequests && l.buffer.wouldFit(&l.buffer.served, owner, l.minReservation(), forNewRecords) {
 		return nil
 	}
 	return l.reject(acceptsRequests)
@@ -101,10 +101,10 @@ func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	case r.isBodyReleased, r.isEnded:
 		return ErrUnavailable // The request has already failed, and this part of its list of prompts has only now left the queue.
 	case acceptsRequests:
-		r.capture(&l.buffer.served, owner, l.leastReservation(), forNewRecords)
+		r.capture(&l.buffer.served, owner, l.minReservation(), forNewRecords)
 	}
 	switch {
-	case r.claim != nil:
+	case r.reservation != nil:
 		return nil
 	case !l.mayDrop():
 		return l.reject(acceptsRequests)
@@ -114,7 +114,9 @@ func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	return nil
 }
 
-func (r *Record) isServed() bool { return r.claim != nil && r.claim.budget == &r.log.buffer.served }
+func (r *Record) isServed() bool {
+	return r.reservation != nil && r.reservation.budget == &r.log.buffer.served
+}
 
 // capture converts the prompt, and reserves space for it plus extra bytes in the given budget. r.reservation stays nil
 // if that does not fit.
@@ -123,8 +125,8 @@ func (r *Record) capture(from *budget, owner fairshare.Owner, extra int, ratio r
 	if r.prompt.Read != nil {
 		content = r.prompt.Read(r.log.contentLimit())
 	}
-	r.claim = r.log.buffer.open(from, owner, content.Size()+extra, ratio)
-	if r.claim != nil {
+	r.reservation = r.log.buffer.open(from, owner, content.Size()+extra, ratio)
+	if r.reservation != nil {
 		r.content, r.fixed, r.prompt.Read = content, content.Size()+metadataSize, nil
 	}
 }
@@ -157,10 +159,10 @@ func (r *Record) AddMirror(backend string) {
 // reserve grows the record's reservation to cover a response of the given size, and reports whether there was enough
 // space.
 func (r *Record) reserve(response int) bool {
-	if r.claim == nil {
+	if r.reservation == nil {
 		return response <= unreservedOutput
 	}
-	hasSpace := r.log.buffer.grow(r.claim, r.fixed+response)
+	hasSpace := r.log.buffer.grow(r.reservation, r.fixed+response)
 	r.isStarved = r.isStarved || !hasSpace
 	return hasSpace
 }
@@ -212,15 +214,15 @@ func (r *Record) End(facts *Facts) {
 	span := r.span(facts)
 	overhead := proto.Size(span) + contentOverhead
 	r.content.Fit(min(l.contentLimit(), int(l.settings.MaxRecordSize)-batchEnvelope-overhead))
-	if r.claim == nil {
-		r.claim = l.buffer.open(&l.buffer.unserved, fairshare.OwnerOf(facts.Result.Backend), overhead+r.content.Size(), forNewRecords)
+	if r.reservation == nil {
+		r.reservation = l.buffer.open(&l.buffer.unserved, fairshare.OwnerOf(facts.Result.Backend), overhead+r.content.Size(), forNewRecords)
 	}
-	if r.claim == nil {
+	if r.reservation == nil {
 		l.metrics.skipped.Inc()
 		return
 	}
-	if !l.buffer.grow(r.claim, overhead+r.content.Size()) {
-		r.content.FitOutput(r.claim.size - overhead)
+	if !l.buffer.grow(r.reservation, overhead+r.content.Size()) {
+		r.content.FitOutput(r.reservation.size - overhead)
 	}
 	if r.content.Truncated {
 		l.metrics.truncated.Inc()
@@ -229,10 +231,10 @@ func (r *Record) End(facts *Facts) {
 	data, err := encodeSpan(span, facts.Credentials)
 	r.content, r.output = genai.Content{}, nil // Free the content now, because a WebSocket keeps its Record for a long time.
 	if err != nil {
-		l.buffer.release(r.claim)
+		l.buffer.release(r.reservation)
 		l.count(l.metrics.dropped, 1, &l.lastLoss)
 		l.log.Error(err, "Cannot encode an audit record")
 		return
 	}
-	l.buffer.commit(r.claim, data)
+	l.buffer.commit(r.reservation, data)
 }

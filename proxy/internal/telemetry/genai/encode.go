@@ -25,13 +25,13 @@ func (e *encoder) object(v value) object {
 	if !v.isObject() {
 		return nil
 	}
-	return e.appendMembers(make(object, 0, 4), v)
+	return e.appendFields(make(object, 0, 4), v)
 }
 
 // appendFields appends the fields of the JSON object v to o. The caller provides the slice, which saves an allocation
 // for each event of a stream.
-func (e *encoder) appendMembers(o object, v value) object {
-	o, isComplete := v.members(o)
+func (e *encoder) appendFields(o object, v value) object {
+	o, isComplete := v.fields(o)
 	e.truncated = e.truncated || !isComplete
 	return o
 }
@@ -42,7 +42,7 @@ func (e *encoder) flatten(o *object, names ...string) {
 	for _, name := range names {
 		if o.get(name).isObject() {
 			inner := o.take(name)
-			*o = e.appendMembers(*o, inner)
+			*o = e.appendFields(*o, inner)
 			return
 		}
 	}

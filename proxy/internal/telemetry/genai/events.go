@@ -15,11 +15,11 @@ const MaxErrorMessage = 2 << 10
 func (o *Output) splitEvents(p []byte) {
 	splitter := &o.stream.splitter
 	if len(splitter.Rest()) == 0 {
-		p = o.readRepeats(p)
+		p = o.readByTemplate(p)
 	}
 	err := splitter.Split(p, func(event sse.Event) error {
-		if len(o.readRepeats(event)) > 0 {
-			o.readAndLearn(event)
+		if len(o.readByTemplate(event)) > 0 {
+			o.readAndSetTemplate(event)
 		}
 		return nil
 	})
@@ -30,7 +30,7 @@ func (o *Output) splitEvents(p []byte) {
 
 // readByTemplate consumes the events at the start of p that match the stream's template, without parsing them, and
 // returns the remaining bytes.
-func (o *Output) readRepeats(p []byte) []byte {
+func (o *Output) readByTemplate(p []byte) []byte {
 	t := &o.stream.template
 	for text, size := t.match(p); size > 0; text, size = t.match(p) {
 		t.block.text, p = o.extend(t.block.text, string(view(text))), p[size:]
@@ -38,12 +38,12 @@ func (o *Output) readRepeats(p []byte) []byte {
 	return p
 }
 
-func (o *Output) readAndLearn(event sse.Event) {
+func (o *Output) readAndSetTemplate(event sse.Event) {
 	s := &o.stream
 	s.added = 0
 	o.readEvent(event)
 	if s.added == 1 {
-		o.learn(event, s.lastBlock, s.lastText)
+		o.setTemplate(event, s.lastBlock, s.lastText)
 	}
 	s.lastText = "" // Clear lastText, because it points into the caller's buffer.
 }
@@ -62,7 +62,7 @@ func (o *Output) readEvent(raw sse.Event) {
 	}
 	e := &o.encoder
 	var space [12]objectField
-	event := e.appendMembers(space[:0], view(data))
+	event := e.appendFields(space[:0], view(data))
 	kind := event.get("type").text()
 	isFailure := kind == "error" || kind == "response.failed" || !event.get("error").isEmpty() || event.get("object") == `"error"`
 	isFailure = isFailure && o.readFailure(raw.Name(), data)
@@ -100,11 +100,11 @@ func (o *Output) readChunk(e *encoder, chunk object) {
 	o.summarize(e, chunk)
 	for item := range chunk.take("choices").items {
 		var choiceSpace, deltaSpace [8]objectField
-		choice := e.appendMembers(choiceSpace[:0], item)
+		choice := e.appendFields(choiceSpace[:0], item)
 		index := choice.get("index").number()
 		o.addText(blockKey{choice: index, kind: textBlock}, choice.takeString("text").text())
 		if choice.get("delta").isObject() {
-			o.readDelta(e, index, e.appendMembers(deltaSpace[:0], choice.take("delta")))
+			o.readDelta(e, index, e.appendFields(deltaSpace[:0], choice.take("delta")))
 		}
 		o.end(index, choice.get("finish_reason"))
 		o.addExtra(index, 0, e.restOfResponse(choice))
@@ -141,7 +141,7 @@ func (o *Output) readMessagesEvent(e *encoder, kind string, event object) {
 	index := event.get("index").number()
 	var space [8]objectField
 	raw := event.takeFirst("delta", "content_block", "message")
-	content := e.appendMembers(space[:0], raw)
+	content := e.appendFields(space[:0], raw)
 	switch kind {
 	case "message_start":
 		o.summarize(e, content)
@@ -249,8 +249,8 @@ func (o *Output) keepFinalResponse(e *encoder, response object) {
 	response.drop(repeatsRequest)
 	response.drop(isResponseMetadata)
 	if output.isArray() && !output.isEmpty() && len(output) <= o.limit && o.document == nil {
-		members := append(object{{"output", output}, {"status", o.stream.ends[0]}}, response...)
-		final := e.join(members, func(m objectField) string { return string(m.value) })
+		fields := append(object{{"output", output}, {"status", o.stream.finishReasons[0]}}, response...)
+		final := e.join(fields, func(m objectField) string { return string(m.value) })
 		if len(final) <= o.limit && o.allocate(len(final)) {
 			o.document, o.truncated, e.truncated = []byte(final), false, false
 			return

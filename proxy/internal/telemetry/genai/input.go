@@ -74,7 +74,7 @@ func (c *Content) FitOutput(limit int) {
 // promptFields are the request fields that can hold a prompt, in the order in which they are recorded. Truncation keeps
 // the last fields. If isNamed is true, the messages are labeled with the field's name, so that a reader can tell a
 // reranker's query from its documents.
-var promptMembers = []struct {
+var promptFields = []struct {
 	name    string
 	isNamed bool
 }{{"documents", true}, {"texts", true}, {"query", true}, {"inputs", false}, {"text", false}, {"prompt", false}, {"input", false}, {"messages", false}}
@@ -92,7 +92,7 @@ func ReadInput(p *payload.Request, limit int) Content {
 		tools:  stringList(slices.Concat(e.tools(request.take("tools")), e.tools(request.take("functions")))),
 	}
 	var prompt newestFirst
-	for _, m := range slices.Backward(promptMembers) {
+	for _, m := range slices.Backward(promptFields) {
 		if m.name == "text" && request.get(m.name).isObject() {
 			continue // In SGLang, "text" is the prompt, but in the Responses API it is an object that sets the output format.
 		}

@@ -23,7 +23,7 @@ var modalities = map[string]string{
 func (e *encoder) media(modality string, o *object) part {
 	source := o.takeFirst("image_url", "audio_url", "video_url", "file_url", "input_audio", "file", "file_data", "source", "result")
 	if source.isObject() {
-		*o = e.appendMembers(*o, source)
+		*o = e.appendFields(*o, source)
 		source = o.takeFirst("url", "data", "file_data")
 	}
 	mimeType, data := splitDataURL(source.text())

@@ -179,7 +179,7 @@ func (e *encoder) toolCall(call object) []part {
 }
 
 func (e *encoder) toolCallPart(id, name, arguments value) part {
-	encoded := e.idMember(id) + `"name":` + e.quote(name.text()) + `,"arguments":` + e.arguments(arguments)
+	encoded := e.idField(id) + `"name":` + e.quote(name.text()) + `,"arguments":` + e.arguments(arguments)
 	return part{toolCallHead, encoded, "}"}
 }
 
@@ -209,7 +209,7 @@ func (e *encoder) toolResult(o object, idName, contentName string) message {
 }
 
 func (e *encoder) toolResultPart(id, content value) part {
-	head := `{"type":"tool_call_response",` + e.idMember(id) + `"response":`
+	head := `{"type":"tool_call_response",` + e.idField(id) + `"response":`
 	if content.isString() {
 		return part{head + `"`, e.clean(content.text()), `"}`}
 	}
@@ -217,7 +217,7 @@ func (e *encoder) toolResultPart(id, content value) part {
 }
 
 // idField returns the "id" field of a tool call or its result, followed by a comma. It returns "" if there is no ID.
-func (e *encoder) idMember(id value) string {
+func (e *encoder) idField(id value) string {
 	if id.text() == "" {
 		return ""
 	}

@@ -16,7 +16,7 @@ type stream struct {
 	// order lists the blocks in the order in which they began.
 	order []*block
 	// finishReasons holds the finish reason of each choice, by the choice's index.
-	ends map[int64]value
+	finishReasons map[int64]value
 
 	// hasDeltas holds the indexes of the items whose content has arrived incrementally, in delta events.
 	hasDeltas map[int64]bool
@@ -85,7 +85,7 @@ func (o *Output) block(key blockKey) *block {
 // addEntry reserves memory for a new block or finish reason, and reports whether it succeeded. Their number is limited,
 // because a server could invent any number of indexes.
 func (o *Output) addEntry() bool {
-	hasSpace := (len(o.stream.order)+len(o.stream.ends))*minItemSize < o.limit && o.allocate(blockOverhead)
+	hasSpace := (len(o.stream.order)+len(o.stream.finishReasons))*minItemSize < o.limit && o.allocate(blockOverhead)
 	o.truncated = o.truncated || !hasSpace
 	return hasSpace
 }
@@ -173,13 +173,13 @@ func (o *Output) addToolCall(key blockKey, id, name, arguments value) {
 
 func (o *Output) end(choice int64, reason value) {
 	s := &o.stream
-	if _, hasEnded := s.ends[choice]; reason.text() == "" || !hasEnded && !o.addEntry() {
+	if _, hasEnded := s.finishReasons[choice]; reason.text() == "" || !hasEnded && !o.addEntry() {
 		return
 	}
-	if s.ends == nil {
-		s.ends = map[int64]value{}
+	if s.finishReasons == nil {
+		s.finishReasons = map[int64]value{}
 	}
-	s.ends[choice] = value(`"` + reason.text()[:min(len(reason.text()), minStringSize)] + `"`)
+	s.finishReasons[choice] = value(`"` + reason.text()[:min(len(reason.text()), minStringSize)] + `"`)
 }
 
 // messages returns one message for each choice.
@@ -188,7 +188,7 @@ func (s *stream) messages(e *encoder, isComplete bool) (messages []message) {
 		e.omitted |= omittedStreamEvents
 	}
 	parts := map[int64][]part{}
-	for choice := range s.ends {
+	for choice := range s.finishReasons {
 		parts[choice] = nil
 	}
 	for _, b := range s.order {
@@ -196,7 +196,7 @@ func (s *stream) messages(e *encoder, isComplete bool) (messages []message) {
 	}
 	isUnknownAPI := len(s.order) == 1 && s.order[0].kind == unknownBlock
 	for _, choice := range slices.Sorted(maps.Keys(parts)) {
-		reason := s.ends[choice]
+		reason := s.finishReasons[choice]
 		if isUnknownAPI {
 			reason = cmp.Or(reason, value(endOf(isComplete)))
 		}

@@ -20,7 +20,7 @@ type template struct {
 
 // setTemplate stores event as the stream's template. text is the only text that the event added, and b is the block
 // that received it.
-func (o *Output) learn(event []byte, b *block, text string) {
+func (o *Output) setTemplate(event []byte, b *block, text string) {
 	t := &o.stream.template
 	start, isInEvent := offsetIn(event, text)
 	end := start + len(text)

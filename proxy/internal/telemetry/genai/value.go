@@ -60,10 +60,10 @@ type objectField struct {
 }
 
 // maxFields bounds the memory for an object with millions of fields. No API has nearly as many.
-const maxMembers = 1024
+const maxFields = 1024
 
 // fields appends the fields of the object v to o. isComplete is false if fields were dropped because of maxFields.
-func (v value) members(o object) (_ object, isComplete bool) {
+func (v value) fields(o object) (_ object, isComplete bool) {
 	if !v.isObject() {
 		return o, true
 	}
@@ -74,7 +74,7 @@ func (v value) members(o object) (_ object, isComplete bool) {
 		if name == "" || content == "" {
 			return o, true
 		}
-		if len(o) >= maxMembers {
+		if len(o) >= maxFields {
 			return o, false
 		}
 		m := objectField{name.text(), content}

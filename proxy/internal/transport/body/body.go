@@ -132,7 +132,7 @@ func (b *Body) Clone() *Body {
 func (b *Body) Keep() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.keep = b.whole() && b.fits(max(b.length, b.received)) == nil
+	b.keep = b.hasAllReceived() && b.fits(max(b.length, b.received)) == nil
 	return b.keep
 }
 
@@ -160,7 +160,7 @@ func (b *Body) load(need need) error {
 	b.reading.Lock()
 	defer b.reading.Unlock()
 	for {
-		space, err := b.space(need)
+		space, err := b.nextReadBuffer(need)
 		if space == nil {
 			return err
 		}
@@ -173,11 +173,11 @@ func (b *Body) load(need need) error {
 
 // nextReadBuffer returns the buffer for load's next read from the source. It returns nil at the end of the body, and on
 // an error.
-func (c *content) space(need need) ([]byte, error) {
+func (c *content) nextReadBuffer(need need) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case !c.whole():
+	case !c.hasAllReceived():
 		return nil, errNotKept
 	case c.err != nil:
 		return nil, c.failure()
@@ -233,7 +233,7 @@ func (b *Body) Repeatable() bool {
 		}
 		defer b.reading.Unlock()
 	}
-	return b.whole() && b.failure() == nil
+	return b.hasAllReceived() && b.failure() == nil
 }
 
 // Err returns the error that occurred while reading the source, or nil. io.EOF is not an error, and b can be nil.
@@ -283,7 +283,7 @@ func (b *Body) readKept(p []byte) (int, error) {
 		return 0, http.ErrBodyReadAfterClose
 	case b.offset == b.received:
 		return 0, b.err
-	case !b.whole():
+	case !b.hasAllReceived():
 		return 0, errNotKept
 	}
 	n := copy(p, b.data[b.offset:])
@@ -380,9 +380,9 @@ func (c *content) free() {
 	c.data, c.keep, c.onKept = nil, false, nil
 }
 
-func (c *content) whole() bool { return int64(len(c.data)) == c.received }
+func (c *content) hasAllReceived() bool { return int64(len(c.data)) == c.received }
 
-func (c *content) complete() bool { return c.whole() && errors.Is(c.err, io.EOF) }
+func (c *content) complete() bool { return c.hasAllReceived() && errors.Is(c.err, io.EOF) }
 
 func (c *content) failure() error {
 	if errors.Is(c.err, io.EOF) {

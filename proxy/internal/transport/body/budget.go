@@ -13,16 +13,16 @@ type Budget struct {
 	Each, Total int64
 
 	// setUp lazily creates the pool of a root Budget. A derived Budget shares its parent's pool.
-	setUp sync.Once
-	pool  *fairshare.Pool
-	claim fairshare.Reservation
+	setUp       sync.Once
+	pool        *fairshare.Pool
+	reservation fairshare.Reservation
 }
 
 // For returns a Budget that shares b's memory, and charges its bodies to owner. holder is notified if these bodies are
 // evicted.
 func (b *Budget) For(owner fairshare.Owner, holder fairshare.Holder) *Budget {
 	p := b.Pool()
-	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.NewReservation(owner, holder)}
+	return &Budget{Each: b.Each, Total: b.Total, pool: p, reservation: p.NewReservation(owner, holder)}
 }
 
 // Pool returns the fair-share pool that accounts for the memory of all bodies.
@@ -30,7 +30,7 @@ func (b *Budget) Pool() *fairshare.Pool {
 	b.setUp.Do(func() {
 		if b.pool == nil {
 			b.pool = fairshare.New(b.Total, b.headroom)
-			b.claim = b.pool.NewReservation(fairshare.Owner{}, nil)
+			b.reservation = b.pool.NewReservation(fairshare.Owner{}, nil)
 		}
 	})
 	return b.pool
@@ -39,7 +39,7 @@ func (b *Budget) Pool() *fairshare.Pool {
 // Reservation returns the part of the Pool that the bodies of this Budget occupy.
 func (b *Budget) Reservation() *fairshare.Reservation {
 	b.Pool()
-	return &b.claim
+	return &b.reservation
 }
 
 // Used returns the number of bytes that all bodies occupy.

@@ -43,13 +43,13 @@ type Writer struct {
 
 	// isStream is false for a body that is not a stream. The content type alone does not decide this, because custom
 	// servers sometimes label plain text as events.
-	follows bool
+	isStream bool
 	// isJSONLines is true if the stream consists of JSON lines. begun is true once the stream has contained more than
 	// white space.
-	ofLines, begun bool
+	isJSONLines, begun bool
 	// inEvent is true if the client has received an incomplete event, and inLine if it has received an incomplete line.
 	inEvent, inLine bool
-	held            []byte
+	pending         []byte
 }
 
 // NewWriter returns a Writer that sends its output to the client by calling send.
@@ -60,19 +60,19 @@ func NewWriter(progress inference.Progress, send func(p []byte, flush bool) erro
 // Begin must be called with the status and headers that the client receives. A body with a Content-Length is not
 // treated as a stream, because no events can be added to it.
 func (w *Writer) Begin(r *http.Response) {
-	w.ofLines = HasType(r, JSONLines)
-	w.follows = r.ContentLength < 0 && (w.ofLines || HasType(r, Events))
+	w.isJSONLines = HasType(r, JSONLines)
+	w.isStream = r.ContentLength < 0 && (w.isJSONLines || HasType(r, Events))
 	w.progress.EndsWithConnection = r.Close && len(r.TransferEncoding) == 0
 }
 
 // Follows reports whether the body is a stream to which an error event can be added. w can be nil.
-func (w *Writer) Follows() bool { return w != nil && w.follows }
+func (w *Writer) Follows() bool { return w != nil && w.isStream }
 
 // IsBetweenEvents reports whether the client expects another event, and has not received an incomplete event or line.
 func (w *Writer) IsBetweenEvents() bool {
 	// A stream of an unknown API can continue after an event that would end the stream of a known API.
 	hasEnded := w.progress.Operation.Known() && w.progress.HasEnded()
-	return w.follows && !hasEnded && !w.inEvent && !w.inLine
+	return w.isStream && !hasEnded && !w.inEvent && !w.inLine
 }
 
 // NextNumber returns the sequence_number of the next event of the Responses API.
@@ -86,26 +86,26 @@ const maxPooled = 128 << 10
 
 // Write sends the next piece of the body to the client. It may buffer an incomplete last line.
 func (w *Writer) Write(p []byte, flush bool) error {
-	if w.follows && !w.begun {
+	if w.isStream && !w.begun {
 		start := bytes.TrimLeft(p, "\ufeff \t\r\n")
-		w.begun, w.follows = len(start) > 0, w.ofLines || sse.CanBegin(start)
+		w.begun, w.isStream = len(start) > 0, w.isJSONLines || sse.CanBegin(start)
 	}
-	if len(p) == 0 || !w.follows && len(w.held) == 0 {
+	if len(p) == 0 || !w.isStream && len(w.pending) == 0 {
 		return w.send(p, flush)
 	}
-	if bytes.IndexByte(p, '\n') < 0 && w.mayHold(p) {
-		w.held = append(w.held, p...)
+	if bytes.IndexByte(p, '\n') < 0 && w.mayBuffer(p) {
+		w.pending = append(w.pending, p...)
 		return nil
 	}
-	if len(w.held) > 0 {
+	if len(w.pending) > 0 {
 		joined := joinBuffers.Get().(*bytes.Buffer)
 		defer putBack(joined)
-		joined.Write(w.held)
+		joined.Write(w.pending)
 		joined.Write(p)
-		p, w.held = joined.Bytes(), nil
+		p, w.pending = joined.Bytes(), nil
 	}
-	if end := endOfWholeLines(p); end < len(p) && w.mayHold(p[end:]) {
-		p, w.held = p[:end], bytes.Clone(p[end:])
+	if end := endOfWholeLines(p); end < len(p) && w.mayBuffer(p[end:]) {
+		p, w.pending = p[:end], bytes.Clone(p[end:])
 	}
 	w.note(p)
 	return w.send(p, flush)
@@ -121,8 +121,8 @@ func putBack(buffer *bytes.Buffer) {
 // mayBuffer reports whether p may be buffered until its line is complete. That is not done for an unknown API, whose
 // client may not read in lines, or after a carriage return, because a stream whose lines end with only that character
 // would wait forever.
-func (w *Writer) mayHold(p []byte) bool {
-	return w.follows && w.progress.Operation.Known() && len(w.held)+len(p) <= sse.MaxEvent && p[len(p)-1] != '\r'
+func (w *Writer) mayBuffer(p []byte) bool {
+	return w.isStream && w.progress.Operation.Known() && len(w.pending)+len(p) <= sse.MaxEvent && p[len(p)-1] != '\r'
 }
 
 // endOfWholeLines returns the length of text without its incomplete last line. A trailing "event:" line is excluded
@@ -140,11 +140,11 @@ func endOfWholeLines(text []byte) int {
 
 // note updates the stream's state with the bytes that are about to be sent to the client.
 func (w *Writer) note(text []byte) {
-	if !w.follows || len(text) == 0 {
+	if !w.isStream || len(text) == 0 {
 		return
 	}
 	w.progress.Note(text)
-	if w.ofLines || bytes.HasSuffix(text, []byte("\n\n")) {
+	if w.isJSONLines || bytes.HasSuffix(text, []byte("\n\n")) {
 		w.inEvent, w.inLine = false, text[len(text)-1] != '\n'
 		return
 	}
@@ -159,17 +159,17 @@ func (w *Writer) note(text []byte) {
 // Finish must be called when the body has ended without an error. It sends any buffered last line, which may lack its
 // newline, and returns ErrCut if the stream is incomplete.
 func (w *Writer) Finish() error {
-	if len(w.held) > 0 {
-		lastLine := w.held[bytes.LastIndexByte(w.held, '\n')+1:]
+	if len(w.pending) > 0 {
+		lastLine := w.pending[bytes.LastIndexByte(w.pending, '\n')+1:]
 		if data := bytes.TrimSpace(bytes.TrimPrefix(lastLine, []byte("data:"))); bytes.HasPrefix(data, []byte("{")) && !json.Valid(data) {
 			return ErrCut
 		}
-		w.note(w.held)
-		if err := w.send(w.held, false); err != nil {
+		w.note(w.pending)
+		if err := w.send(w.pending, false); err != nil {
 			return err
 		}
 	}
-	if w.follows && w.progress.IsCut() {
+	if w.isStream && w.progress.IsCut() {
 		return ErrCut
 	}
 	return nil
@@ -188,7 +188,7 @@ func (w *Writer) Fail(failure inference.Failure, model string) (size int, err er
 	}
 	switch {
 	case w.progress.HasEnded():
-	case w.ofLines:
+	case w.isJSONLines:
 		text = append(append(text, w.progress.Operation.Dialect.Error(failure, "")...), '\n')
 	default:
 		text = append(text, w.progress.ErrorEvent(failure, model)...)

@@ -15,7 +15,7 @@ import (
 // Each further unit for A evicts one of B's, until both have 8.
 type Pool struct {
 	limit    int64
-	headroom func(claimSize int64) int64
+	headroom func(reservationSize int64) int64
 
 	// mu also guards the pool's reservations. used is changed only while mu is held.
 	mu       sync.Mutex
@@ -31,7 +31,7 @@ type account struct {
 
 // New returns an empty Pool. headroom returns how much must stay free after a Reservation of the largest Owner has
 // grown to the given size.
-func New(limit int64, headroom func(claimSize int64) int64) *Pool {
+func New(limit int64, headroom func(reservationSize int64) int64) *Pool {
 	return &Pool{limit: limit, headroom: headroom, accounts: map[Owner]*account{}}
 }
 
@@ -85,16 +85,16 @@ func (p *Pool) decide(c *Reservation, n int64) (victims []*Reservation, ok bool)
 
 // evictable returns reservations whose sizes add up to at least amount, or else all that can be evicted. Idle
 // reservations come first. Within each state, the newest come first, because the least work has gone into them.
-func (a *account) evictable(amount int64) (claims []*Reservation) {
+func (a *account) evictable(amount int64) (reservations []*Reservation) {
 	for _, s := range [...]State{Idle, Busy} {
 		for c := a.newest; c != nil && amount > 0; c = c.older {
 			if c.state == s && c.holder != nil {
-				claims = append(claims, c)
+				reservations = append(reservations, c)
 				amount -= c.size
 			}
 		}
 	}
-	return claims
+	return reservations
 }
 
 // resize sets the size of a Reservation. A Reservation is linked into its Owner's account while its size is not 0.

@@ -43,16 +43,16 @@ func (p *Pool) NewReservation(owner Owner, holder Holder) Reservation {
 
 // Grow adds n to the Reservation if the Pool allows that, and reports whether it did. It may evict the reservations of
 // a larger Owner.
-func (c *Reservation) Grow(n int64) bool {
-	p := c.pool
+func (r *Reservation) Grow(n int64) bool {
+	p := r.pool
 	p.mu.Lock()
-	victims, ok := p.decide(c, n)
+	victims, ok := p.decide(r, n)
 	for _, victim := range victims {
 		victim.evicted = true
 		p.resize(victim, 0)
 	}
 	if ok {
-		p.resize(c, c.size+n)
+		p.resize(r, r.size+n)
 	}
 	p.mu.Unlock()
 
@@ -63,56 +63,56 @@ func (c *Reservation) Grow(n int64) bool {
 }
 
 // TryGrow is like Grow, but never evicts other reservations. It is meant for callers that can do without the resource.
-func (c *Reservation) TryGrow(n int64) bool {
-	p := c.pool
+func (r *Reservation) TryGrow(n int64) bool {
+	p := r.pool
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.Used()+n > p.limit {
 		return false
 	}
-	_, ok := p.decide(c, n)
+	_, ok := p.decide(r, n)
 	if ok {
-		p.resize(c, c.size+n)
+		p.resize(r, r.size+n)
 	}
 	return ok
 }
 
 // CanGrow reports whether Grow would succeed now.
-func (c *Reservation) CanGrow(n int64) bool {
-	c.pool.mu.Lock()
-	defer c.pool.mu.Unlock()
-	_, ok := c.pool.decide(c, n)
+func (r *Reservation) CanGrow(n int64) bool {
+	r.pool.mu.Lock()
+	defer r.pool.mu.Unlock()
+	_, ok := r.pool.decide(r, n)
 	return ok
 }
 
 // Shrink returns n to the Pool, or the whole Reservation if that is smaller.
-func (c *Reservation) Shrink(n int64) {
-	c.pool.mu.Lock()
-	defer c.pool.mu.Unlock()
-	c.pool.resize(c, max(0, c.size-n))
+func (r *Reservation) Shrink(n int64) {
+	r.pool.mu.Lock()
+	defer r.pool.mu.Unlock()
+	r.pool.resize(r, max(0, r.size-n))
 }
 
 // MoveTo charges the Reservation to another Owner. It returns false if the Pool would not have granted the Reservation
 // to that Owner, and the caller must then reject its request.
-func (c *Reservation) MoveTo(owner Owner) bool {
-	p := c.pool
+func (r *Reservation) MoveTo(owner Owner) bool {
+	p := r.pool
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if owner == c.owner || c.size == 0 {
-		c.owner = owner
-		return !c.evicted
+	if owner == r.owner || r.size == 0 {
+		r.owner = owner
+		return !r.evicted
 	}
-	size := c.size
-	p.resize(c, 0)
-	c.owner = owner
-	_, ok := p.decide(c, size)
-	p.resize(c, size)
+	size := r.size
+	p.resize(r, 0)
+	r.owner = owner
+	_, ok := p.decide(r, size)
+	p.resize(r, size)
 	return ok
 }
 
 // SetState changes how readily the Reservation is evicted.
-func (c *Reservation) SetState(s State) {
-	c.pool.mu.Lock()
-	defer c.pool.mu.Unlock()
-	c.state = s
+func (r *Reservation) SetState(s State) {
+	r.pool.mu.Lock()
+	defer r.pool.mu.Unlock()
+	r.state = s
 }

@@ -15,7 +15,7 @@ const maxTrailerBytes = 16 << 10
 
 // chunkedBody reads a chunked response body and its trailers. It replaces the body from http.ReadResponse, which
 // accepts only trailers that fit into the connection's small read buffer.
-type chunks struct {
+type chunkedBody struct {
 	conn    *Conn
 	data    io.Reader
 	trailer *http.Header
@@ -24,11 +24,11 @@ type chunks struct {
 	err error
 }
 
-func newChunks(c *Conn, trailer *http.Header) *chunks {
-	return &chunks{conn: c, data: httputil.NewChunkedReader(c.reader), trailer: trailer}
+func newChunkedBody(c *Conn, trailer *http.Header) *chunkedBody {
+	return &chunkedBody{conn: c, data: httputil.NewChunkedReader(c.reader), trailer: trailer}
 }
 
-func (b *chunks) Read(p []byte) (n int, _ error) {
+func (b *chunkedBody) Read(p []byte) (n int, _ error) {
 	if b.err != nil {
 		return 0, b.err
 	}
@@ -41,7 +41,7 @@ func (b *chunks) Read(p []byte) (n int, _ error) {
 	return n, b.err
 }
 
-func (b *chunks) readTrailer() error {
+func (b *chunkedBody) readTrailer() error {
 	c := b.conn
 	c.limit.N = int64(maxTrailerBytes - c.reader.Buffered())
 	fields, err := textproto.NewReader(c.reader).ReadMIMEHeader()

@@ -96,14 +96,14 @@ func (c *Conn) RoundTrip(r *http.Request, informational func(int, http.Header)) 
 		x.end(false)
 		return nil, x.causeOf(err)
 	}
-	c.pool.plan(c, response)
+	c.pool.planReuse(c, response)
 	switch {
 	case response.StatusCode == http.StatusSwitchingProtocols:
 		response.Body = upgraded{c.reader, c.socket, x}
 	case response.Body == http.NoBody:
 		x.end(true)
 	case len(response.TransferEncoding) > 0:
-		x.body, response.Body = newChunks(c, &response.Trailer), x
+		x.body, response.Body = newChunkedBody(c, &response.Trailer), x
 	default:
 		x.body, response.Body = response.Body, x
 	}
@@ -201,7 +201,7 @@ func (x *call) read(r *http.Request, informational func(int, http.Header)) (*htt
 	c := x.conn
 	c.limit.N = maxHeaderBytes
 	if _, err := c.reader.Peek(1); err != nil {
-		return nil, x.unanswered(err)
+		return nil, x.noResponseError(err)
 	}
 	for {
 		response, err := http.ReadResponse(c.reader, r)
@@ -223,7 +223,7 @@ func (x *call) read(r *http.Request, informational func(int, http.Header)) (*htt
 
 // noResponseError closes a connection that failed before the first byte of a response, and returns the error to report.
 // The error wraps ErrStale if the server closed a reused connection.
-func (x *call) unanswered(err error) error {
+func (x *call) noResponseError(err error) error {
 	x.conn.close()
 	x.writing.Lock()
 	defer x.writing.Unlock()

@@ -136,7 +136,7 @@ func (p *Pool) take(reuse Reuse) *Conn {
 
 // planReuse uses a response to decide which idle list its connection returns to, and how long the connection may stay
 // idle.
-func (p *Pool) plan(c *Conn, r *http.Response) {
+func (p *Pool) planReuse(c *Conn, r *http.Response) {
 	c.list, c.idleTimeout = &p.afterOther, p.idleTimeout
 	if sse.Announced(r.Header) {
 		c.list = &p.afterStream

@@ -78,21 +78,21 @@ type editedBody struct {
 	err     error
 }
 
-func (a *editedBody) Read(p []byte) (int, error) {
-	for len(a.pending) == 0 && a.err == nil && len(p) > 0 {
+func (b *editedBody) Read(p []byte) (int, error) {
+	for len(b.pending) == 0 && b.err == nil && len(p) > 0 {
 		var n int
-		n, a.err = a.ReadCloser.Read(p)
+		n, b.err = b.ReadCloser.Read(p)
 		var changed bool
-		a.pending, changed = a.scanner.scan(p[:n], a.err != nil)
+		b.pending, changed = b.scanner.scan(p[:n], b.err != nil)
 		if !changed {
-			return n, a.err
+			return n, b.err
 		}
 	}
-	n := copy(p, a.pending)
-	a.pending = a.pending[n:]
-	if len(a.pending) > 0 {
+	n := copy(p, b.pending)
+	b.pending = b.pending[n:]
+	if len(b.pending) > 0 {
 		return n, nil
 	}
-	a.pending = nil // Free the buffer, because a stream spends most of its time waiting.
-	return n, a.err
+	b.pending = nil // Free the buffer, because a stream spends most of its time waiting.
+	return n, b.err
 }

@@ -55,7 +55,7 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 	for i := 0; i < len(p) && s.top != Message; i++ {
 		if !s.inString {
 			inObject := s.holds == Object
-			s.between(p[i])
+			s.scanOutsideString(p[i])
 			switch {
 			case inObject && s.depth <= s.outside:
 				s.held = append(s.held, p[done:i]...)
@@ -104,7 +104,7 @@ func (s *scanner) canSkip(p []byte) bool {
 }
 
 // scanOutsideString processes a byte that is not part of a JSON string.
-func (s *scanner) between(c byte) {
+func (s *scanner) scanOutsideString(c byte) {
 	switch c {
 	case '\r':
 		return

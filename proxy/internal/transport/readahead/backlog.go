@@ -7,8 +7,8 @@ const blockSize = 16 << 10
 // backlog buffers the response bytes that a slow client has not read yet. It stores them in blocks, so that memory is
 // freed as the client reads.
 type backlog struct {
-	claim fairshare.Reservation
-	limit int64
+	reservation fairshare.Reservation
+	limit       int64
 
 	// blocks are all full, except for the last block. offset is where the unread bytes begin in the first block.
 	blocks         [][]byte
@@ -19,7 +19,7 @@ type backlog struct {
 // backlog is being read.
 func (b *backlog) space() []byte {
 	if len(b.blocks) == 0 || len(b.last()) == blockSize {
-		granted := b.memory()+blockSize <= b.limit && b.claim.TryGrow(blockSize)
+		granted := b.memory()+blockSize <= b.limit && b.reservation.TryGrow(blockSize)
 		if !granted {
 			return nil
 		}
@@ -44,14 +44,14 @@ func (b *backlog) read(p []byte) int {
 	if b.offset == blockSize {
 		b.blocks[0] = nil
 		b.blocks, b.offset = b.blocks[1:], 0
-		b.claim.Shrink(blockSize)
+		b.reservation.Shrink(blockSize)
 	}
 	return n
 }
 
 // release discards the buffered bytes and returns their memory to the pool.
 func (b *backlog) release() {
-	b.claim.Shrink(b.memory())
+	b.reservation.Shrink(b.memory())
 	b.blocks, b.offset, b.unread = nil, 0, 0
 }
 

@@ -109,7 +109,7 @@ func (r *Reader) check() {
 		return
 	}
 	if r.backlog == nil {
-		r.backlog = &backlog{claim: r.watcher.memory.NewReservation(fairshare.OwnerOf(r.cluster), nil), limit: r.watcher.maxEach}
+		r.backlog = &backlog{reservation: r.watcher.memory.NewReservation(fairshare.OwnerOf(r.cluster), nil), limit: r.watcher.maxEach}
 	}
 	if space := r.backlog.space(); space != nil {
 		r.filling, r.stopping = make(chan struct{}), false

@@ -43,8 +43,8 @@ func (w *Watcher) Used() int64 { return w.memory.Used() }
 
 // Watch returns a Reader to use in place of a response body from the named backend cluster. The caller must call Stop
 // on it.
-func (w *Watcher) Watch(answer io.Reader, cluster string) *Reader {
-	r := &Reader{source: answer, cluster: cluster, watcher: w}
+func (w *Watcher) Watch(response io.Reader, cluster string) *Reader {
+	r := &Reader{source: response, cluster: cluster, watcher: w}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.readers[r] = struct{}{}

@@ -32,7 +32,7 @@ type model struct {
 	reported demand.Status
 	timer    *time.Timer
 	// serversStableAt is the time from which the model's servers are known not to be in the process of being deleted.
-	trusted time.Time
+	serversStableAt time.Time
 }
 
 // New returns a Models without any backends. Call Configure to add them.
@@ -73,13 +73,13 @@ func (all *Models) Configure(backends map[string]Backend) {
 			m.timer = time.AfterFunc(0, func() { all.expire(m) })
 		}
 		if m.Ready != b.Ready {
-			m.trusted = time.Time{}
+			m.serversStableAt = time.Time{}
 		}
 		models[name] = m
 		if m.Backend != b {
 			m.Backend = b
 			m.tracker.Configure(b.Settings, b.Ready, now)
-			all.follow(m, now)
+			all.syncWithTracker(m, now)
 		}
 	}
 	all.backends, all.models = backends, models
@@ -90,12 +90,12 @@ func (all *Models) expire(m *model) {
 	defer all.mu.Unlock()
 	now := time.Now()
 	m.tracker.Review(now)
-	all.follow(m, now)
+	all.syncWithTracker(m, now)
 }
 
 // syncWithTracker reschedules a model's review timer, and signals Changed if the model's status has changed. It must be
 // called after each change to the model's tracker.
-func (all *Models) follow(m *model, now time.Time) {
+func (all *Models) syncWithTracker(m *model, now time.Time) {
 	if wait := m.tracker.NextReview(now); wait > 0 {
 		m.timer.Reset(wait)
 	}

@@ -33,8 +33,8 @@ func (all *Models) Begin(cluster string) *Request {
 	}
 	m, now := all.models[b.Model], time.Now()
 	m.begin(now)
-	all.follow(m, now)
-	return &Request{ServersStableAt: m.trusted, all: all, model: m}
+	all.syncWithTracker(m, now)
+	return &Request{ServersStableAt: m.serversStableAt, all: all, model: m}
 }
 
 // Activate records demand for a backend cluster's model on behalf of a request that another model serves immediately.
@@ -49,14 +49,14 @@ func (all *Models) Activate(cluster string) {
 	m, now := all.models[b.Model], time.Now()
 	m.begin(now)
 	m.tracker.Divert(now)
-	all.follow(m, now)
+	all.syncWithTracker(m, now)
 }
 
 func (m *model) begin(now time.Time) {
 	// The queue learns slightly later than this package that it must buffer the requests of a Released model (one that
 	// is about to yield its GPUs).
 	if m.reported.State == demand.Idle || m.reported.Use == demand.Released {
-		m.trusted = now.Add(settleTime)
+		m.serversStableAt = now.Add(settleTime)
 	}
 	m.tracker.Begin(now)
 }
@@ -82,5 +82,5 @@ func (r *Request) End() {
 	} else {
 		r.model.tracker.End(now)
 	}
-	r.all.follow(r.model, now)
+	r.all.syncWithTracker(r.model, now)
 }

@@ -29,16 +29,16 @@ func (all holders) abandoned() (n int) {
 
 // waitsForAbandonedWork reports whether a request would get a slot if the work for disconnected clients had ended.
 func (q *queue) waitsForAbandonedWork(t *Ticket) bool {
-	places := q.holders.abandoned()
+	abandonedSlots := q.holders.abandoned()
 	for other := range q.clients.waiting {
-		if places == 0 {
+		if abandonedSlots == 0 {
 			break
 		}
 		if other != t && other.before(t) {
-			places--
+			abandonedSlots--
 		}
 	}
-	return places > 0
+	return abandonedSlots > 0
 }
 
 func isClosed(c <-chan struct{}) bool {

@@ -27,7 +27,7 @@ type client struct {
 	service float64
 	// promptBytes is the uncached size of the client's prompts that were admitted while prompt processing was the
 	// bottleneck. See prompts.go.
-	read int
+	promptBytes int
 	// waiting lists the client's waiting tickets in order of arrival, and backlogs groups the same tickets by line.
 	// bytes is the memory that they use.
 	waiting  list.List
@@ -45,7 +45,7 @@ func (c *client) newest() *Ticket { return ticketOf(c.waiting.Back()) }
 func (c *client) compare(other *client) int {
 	return cmp.Or(
 		cmp.Compare(other.priority, c.priority),
-		cmp.Compare(c.read, other.read),
+		cmp.Compare(c.promptBytes, other.promptBytes),
 		cmp.Compare(c.slots, other.slots),
 		cmp.Compare(c.service, other.service),
 	)
@@ -78,7 +78,7 @@ type clients struct {
 	// client starts at this level. It never decreases.
 	level map[int]float64
 	// promptBytesLevel is the starting value of client.promptBytes for new and returning clients, by priority.
-	readLevel map[int]int
+	promptBytesLevel map[int]int
 	// backlogged is a heap of the clients that have waiting requests. The client whose requests are rejected first is
 	// on top.
 	backlogged ranking[*client]
@@ -126,7 +126,7 @@ func (all *clients) join(r *Request) *client {
 	}
 	if c.waiting.Len() == 0 {
 		c.service = max(c.service, all.level[c.priority])
-		c.read = max(c.read, all.readLevel[c.priority])
+		c.promptBytes = max(c.promptBytes, all.promptBytesLevel[c.priority])
 	}
 	return c
 }

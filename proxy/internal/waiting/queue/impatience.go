@@ -15,7 +15,7 @@ const (
 	giveUpsToReverse = 5
 	// successesToRestore is how many consecutive successes return a client to oldest-first order. It is high because
 	// newest-first order itself lets most requests succeed, long before the overload has ended.
-	answersToRestore = 32
+	successesToRestore = 32
 )
 
 // impatience tracks how often a client gives up on its waiting requests, which determines whether they are served
@@ -23,7 +23,7 @@ const (
 type impatience struct {
 	// giveUps is the number of canceled long waits minus the number of successful long waits. It is capped so that the
 	// past is soon forgotten. successes counts the successful requests since the last canceled long wait.
-	giveUps, answers int
+	giveUps, successes int
 	// patience is the length of the client's last canceled long wait while its requests are served newest first, and 0
 	// otherwise.
 	patience time.Duration
@@ -51,21 +51,21 @@ func (c *client) noteGivingUp(after time.Duration, mayReverse bool) {
 	if !c.isLongWait(after) {
 		return
 	}
-	c.giveUps, c.answers = min(c.giveUps+1, 2*giveUpsToReverse), 0
+	c.giveUps, c.successes = min(c.giveUps+1, 2*giveUpsToReverse), 0
 	if c.waiting.Len() > 0 && c.giveUps >= giveUpsToReverse && mayReverse {
 		c.patience = after
 	}
 }
 
 // noteSuccess records that a request got its slots before its client gave up, after waiting for the given time.
-func (c *client) noteAnswer(waited time.Duration) {
+func (c *client) noteSuccess(waited time.Duration) {
 	if c.isLongWait(waited) {
 		c.giveUps = max(0, c.giveUps-1)
 	}
-	c.answers++
+	c.successes++
 	// Restore the order early for a short backlog, which would have been served by now. Its oldest requests would be
 	// canceled only because of the newest-first order, and would thereby keep that order in place.
-	if c.answers >= min(answersToRestore, c.waiting.Len()) {
+	if c.successes >= min(successesToRestore, c.waiting.Len()) {
 		c.patience = 0
 	}
 }

@@ -46,7 +46,7 @@ func TestNewestFirst(t *testing.T) {
 }
 
 func TestTheUsualOrderReturns(t *testing.T) {
-	many := strings.Repeat("-", answersToRestore)
+	many := strings.Repeat("-", successesToRestore)
 	for name, tc := range map[string]struct {
 		backlog string
 		runs    time.Duration

@@ -49,21 +49,21 @@ func (q *queue) serversFor(t *Ticket) *modelrenames.Subset {
 
 // isScaledToZeroFor reports whether a request has to wait for a cold start. Servers that do not know the request's
 // model name do not count as running.
-func (q *queue) isAsleepFor(t *Ticket) bool {
-	return q.isAsleep() || q.ScaleToZero.Model != "" && t.servers != nil && !t.servers.Ready
+func (q *queue) isScaledToZeroFor(t *Ticket) bool {
+	return q.isScaledToZero() || q.ScaleToZero.Model != "" && t.servers != nil && !t.servers.Ready
 }
 
 // regroup moves the waiting requests into the right lines after the backend's Names have changed.
 func (q *queue) regroup() {
 	q.restricted = nil
 	for t := range q.clients.waiting {
-		wasAsleep := t.servers != nil && q.isAsleepFor(t)
+		wasScaledToZero := t.servers != nil && q.isScaledToZeroFor(t)
 		t.leaveLine()
 		t.servers, t.chosen, t.tied = q.serversFor(t), nil, false
 		t.work.RestrictTo(q.Names.Restriction(t.Name))
 		q.lineFor(t).add(t)
-		if wasAsleep && !q.isAsleepFor(t) {
-			t.woke = time.Now()
+		if wasScaledToZero && !q.isScaledToZeroFor(t) {
+			t.activatedAt = time.Now()
 		}
 		t.setAlarm()
 	}

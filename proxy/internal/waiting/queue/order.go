@@ -36,7 +36,7 @@ func (t *Ticket) freshness() time.Time {
 func (t *Ticket) isWellBefore(other *Ticket) bool {
 	return cmp.Or(
 		cmp.Compare(other.Priority, t.Priority),
-		cmp.Compare(t.client.read, other.client.read),
+		cmp.Compare(t.client.promptBytes, other.client.promptBytes),
 		cmp.Compare(t.client.slots+1, other.client.slots),
 	) < 0
 }

@@ -72,7 +72,7 @@ func (q *queue) next() (first *Ticket) {
 		}
 	}
 	for _, l := range q.restricted {
-		if t := l.first(); t != nil && t.Slot && !q.isAsleepFor(t) {
+		if t := l.first(); t != nil && t.Slot && !q.isScaledToZeroFor(t) {
 			v = q.slots.vacancy(t.Priority)
 			if v.freest(t) != nil || v.fitsAnywhere(t) {
 				first = earlier(first, t)
@@ -110,7 +110,7 @@ func (q *queue) firstInLines(v *vacancy) iter.Seq2[*server, *Ticket] {
 
 // nextToChangeServer returns a request that should stop waiting for its chosen server and go to another, or nil. That
 // request takes a slot that would otherwise go to competitor, or stay empty if competitor is nil.
-func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
+func (q *queue) nextToChangeServer(competitor *Ticket) (first *Ticket) {
 	var v vacancy
 	for s, t := range q.firstInLines(&v) {
 		if t.tied || v.total <= 0 || v.fits(s, t) {
@@ -118,8 +118,8 @@ func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
 		}
 		// A single long response also makes a server look stalled, so the stall must outlast the request's patience.
 		hopeless := v.most(s) == 0 || q.Load.IsStalled(s.Server, q.slots.now.Add(-t.patience()))
-		leavesServerEmpty := rival == nil && q.slots.now.Sub(t.turn) >= maxPatienceBesideEmpty && v.fitsEmptyServer(t)
-		if !leavesServerEmpty && !t.wouldChangeServer(rival, hopeless, q.slots.now) {
+		leavesServerEmpty := competitor == nil && q.slots.now.Sub(t.chosenAt) >= maxPatienceBesideEmpty && v.fitsEmptyServer(t)
+		if !leavesServerEmpty && !t.wouldChangeServer(competitor, hopeless, q.slots.now) {
 			continue
 		}
 		if v.fitsAnywhere(t) || hopeless && v.soonestFree(t) != nil {
@@ -139,18 +139,18 @@ func (t *Ticket) patience() time.Duration {
 
 // wouldChangeServer reports whether a request should leave its chosen server and take the slot that would go to
 // competitor, which can be nil. hopeless is true if the chosen server is not expected to free a slot soon.
-func (t *Ticket) wouldChangeServer(rival *Ticket, hopeless bool, now time.Time) bool {
-	waited, patience := now.Sub(t.turn), t.patience()
+func (t *Ticket) wouldChangeServer(competitor *Ticket, hopeless bool, now time.Time) bool {
+	waited, patience := now.Sub(t.chosenAt), t.patience()
 	switch {
 	case t.Prompt == nil:
-		return rival == nil || t.before(rival)
-	case rival == nil:
+		return competitor == nil || t.before(competitor)
+	case competitor == nil:
 		return waited >= patience
-	case t.isWellBefore(rival):
+	case t.isWellBefore(competitor):
 		return waited >= patience/overtakenDivisor
 	default:
 		// While an equally deserving request can use the slot, changing servers would only lose a cache hit.
-		return hopeless && waited >= patience && t.before(rival)
+		return hopeless && waited >= patience && t.before(competitor)
 	}
 }
 
@@ -169,7 +169,7 @@ func (q *queue) placeOn(t *Ticket, s *server) {
 		return
 	}
 	t.leaveLine()
-	t.chosen, t.turn, t.uncached = s, q.slots.now, q.uncachedAt(t, s)
+	t.chosen, t.chosenAt, t.uncached = s, q.slots.now, q.uncachedAt(t, s)
 	if t.tied {
 		s.tied.add(t)
 	} else {
@@ -218,7 +218,7 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 // The request may have waited only for a possible scale-down to settle, or for the server with its cached prompt, and
 // neither justifies a rejection.
 func (q *queue) admitAnywhere(t *Ticket) bool {
-	q.survey()
+	q.refreshServers()
 	if !q.needsSlots(t) {
 		q.admit(t, nil)
 		return true

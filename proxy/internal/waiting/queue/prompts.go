@@ -19,12 +19,14 @@ import (
 // fullUpTo returns the highest priority for which a server's prompt window is full, or load.NoPriority. It checks a
 // decode server's own window too, because that server processes the prompts of requests that a prefill-decode pair
 // cannot serve.
-func (all *slots) fullUpTo(s *server) int { return max(all.readerFor(s).FullUpTo(), s.FullUpTo()) }
+func (all *slots) fullUpTo(s *server) int {
+	return max(all.promptServerFor(s).FullUpTo(), s.FullUpTo())
+}
 
 // promptServerFor returns the server whose prompt window a request counts toward when it gets its slots on s. With
 // prefill and decode, the request picks its prefill server later. Until then, it counts toward the prefill server whose
 // window is least full.
-func (all *slots) readerFor(s *server) *load.Server {
+func (all *slots) promptServerFor(s *server) *load.Server {
 	if len(all.prefill) == 0 {
 		return s.Server
 	}
@@ -67,7 +69,7 @@ func (q *queue) windowWait(s *server, t *Ticket) time.Duration {
 // also charges the prompt to the request's client.
 func (q *queue) chargePrompt(t *Ticket, s *server) {
 	size := q.uncachedAt(t, s)
-	t.work.AddUnread(q.slots.readerFor(s), size)
+	t.work.AddUnread(q.slots.promptServerFor(s), size)
 	q.promptsAreScarce = q.promptsAreScarce || q.slots.fullUpTo(s) != load.NoPriority
 	if q.promptsAreScarce {
 		q.clients.charge(t.client, size)
@@ -102,17 +104,17 @@ func (q *queue) reviewWindows() {
 func (all *clients) charge(c *client, size int) {
 	// The level also rises with each charge, or a steady stream of new clients would stay ahead of a client that has
 	// been served once.
-	all.readLevel[c.priority] = max(all.readLevel[c.priority], c.read) + size/(all.active+1)
-	c.read += size
+	all.promptBytesLevel[c.priority] = max(all.promptBytesLevel[c.priority], c.promptBytes) + size/(all.active+1)
+	c.promptBytes += size
 	c.reorder()
 }
 
 // forgetCharges resets every client's prompt bytes, so that clients are ordered by their slots again.
 func (all *clients) forgetCharges() {
-	clear(all.readLevel)
+	clear(all.promptBytesLevel)
 	lines := map[*line]bool{}
 	for _, c := range all.byKey {
-		c.read = 0
+		c.promptBytes = 0
 		for _, b := range c.backlogs {
 			lines[b.line] = true
 		}

@@ -18,7 +18,7 @@ type queue struct {
 	all *Queues
 	// opens is the earliest time to admit requests, because a scale-down might delete the servers before then.
 	// activatedAt is when the model last scaled up from zero or down to zero.
-	opens, woke time.Time
+	opens, activatedAt time.Time
 
 	clients clients
 	// main holds the requests that wait for a slot on any server. slotless holds the requests that need no slot, and
@@ -53,7 +53,7 @@ type queue struct {
 
 func newQueue(all *Queues, b Backend) *queue {
 	q := &queue{Backend: b, all: all, backlogUpTo: load.NoPriority}
-	q.clients = clients{byKey: map[clientKey]*client{}, level: map[int]float64{}, readLevel: map[int]int{}}
+	q.clients = clients{byKey: map[clientKey]*client{}, level: map[int]float64{}, promptBytesLevel: map[int]int{}}
 	q.slots.load = b.Load
 	q.slots.setServers(nil, b.Queue)
 	return q
@@ -62,9 +62,9 @@ func newQueue(all *Queues, b Backend) *queue {
 func (q *queue) configure(b Backend) {
 	last := q.Backend
 	q.Backend = b
-	sleepChanged := last.isAsleep() != b.isAsleep()
-	if sleepChanged {
-		q.opens, q.woke = time.Time{}, time.Now()
+	readinessChanged := last.isScaledToZero() != b.isScaledToZero()
+	if readinessChanged {
+		q.opens, q.activatedAt = time.Time{}, time.Now()
 	}
 	if last.Names != b.Names {
 		q.regroup()
@@ -72,12 +72,12 @@ func (q *queue) configure(b Backend) {
 	if last.Queue != b.Queue {
 		q.resetServers()
 	}
-	q.survey()
+	q.refreshServers()
 	if !q.buffer.isEmpty() && !q.buffersPrompts() {
 		q.emptyBuffer()
 	}
 	q.dispatch()
-	if sleepChanged || last.ScaleToZero.Hold != b.ScaleToZero.Hold || last.Queue.Timeout != b.Queue.Timeout {
+	if readinessChanged || last.ScaleToZero.Hold != b.ScaleToZero.Hold || last.Queue.Timeout != b.Queue.Timeout {
 		for t := range q.clients.waiting {
 			t.setAlarm()
 		}
@@ -85,9 +85,9 @@ func (q *queue) configure(b Backend) {
 }
 
 // refreshServers updates the list of usable servers and this proxy Pod's share of their slots.
-func (q *queue) survey() {
+func (q *queue) refreshServers() {
 	q.scratch, q.slots.prefill = q.scratch[:0], q.slots.prefill[:0]
-	if q.Queue.RequestsPerServer > 0 && !q.isAsleep() {
+	if q.Queue.RequestsPerServer > 0 && !q.isScaledToZero() {
 		q.scratch = q.Servers.AppendUsable(q.scratch)
 		q.slots.prefill = q.Servers.AppendPrefill(q.slots.prefill)
 	}
@@ -104,7 +104,7 @@ func (q *queue) resetServers() {
 }
 
 func (q *queue) isOpen() bool {
-	return !q.isAsleep() && (q.opens.IsZero() || !time.Now().Before(q.opens))
+	return !q.isScaledToZero() && (q.opens.IsZero() || !time.Now().Before(q.opens))
 }
 
 // needsSlots reports whether a request must get slots before it can start. It returns false if the backend has no
@@ -125,12 +125,12 @@ func (q *queue) enter(r Request) *Ticket {
 	if r.NotBefore.After(q.opens) {
 		q.opens = r.NotBefore
 	}
-	t.waking = !q.isOpen() || q.isAsleepFor(t)
-	if t.waking {
+	t.activating = !q.isOpen() || q.isScaledToZeroFor(t)
+	if t.activating {
 		return t
 	}
 	if t.Slot {
-		q.survey()
+		q.refreshServers()
 	}
 	t.buffering = q.bufferingFor(t)
 	switch {
@@ -202,7 +202,7 @@ func (q *queue) lineUp(t *Ticket) {
 func (q *queue) dispatch() {
 	if q.waiting > 0 && q.isOpen() {
 		q.releaseIfDown()
-		q.survey()
+		q.refreshServers()
 		q.admitWithoutSlots(&q.slotless)
 		q.admitWithoutSlots(&q.main)
 		for _, l := range q.restricted {
@@ -212,7 +212,7 @@ func (q *queue) dispatch() {
 		q.releaseBuffered()
 	}
 	q.reviewWindows()
-	if q.waiting > 0 && q.review == nil && !q.isAsleep() {
+	if q.waiting > 0 && q.review == nil && !q.isScaledToZero() {
 		q.review = time.AfterFunc(reviewInterval, func() {
 			q.all.mu.Lock()
 			defer q.all.mu.Unlock()
@@ -231,7 +231,7 @@ func (q *queue) lockAndDispatch() {
 
 // admitWithoutSlots admits requests from the front of a line for as long as they need neither a slot nor a cold start.
 func (q *queue) admitWithoutSlots(l *line) {
-	for !l.isEmpty() && !q.needsSlots(l.first()) && !q.isAsleepFor(l.first()) {
+	for !l.isEmpty() && !q.needsSlots(l.first()) && !q.isScaledToZeroFor(l.first()) {
 		q.admit(l.first(), nil)
 	}
 }

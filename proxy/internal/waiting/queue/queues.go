@@ -60,7 +60,7 @@ type Backend struct {
 	IsDown func() bool
 }
 
-func (b *Backend) isAsleep() bool { return b.ScaleToZero.Model != "" && !b.Ready }
+func (b *Backend) isScaledToZero() bool { return b.ScaleToZero.Model != "" && !b.Ready }
 
 // Queues holds all request queues of a proxy Pod, and enforces the limits that they share.
 type Queues struct {
@@ -113,7 +113,7 @@ func (all *Queues) Configure(backends map[string]Backend) {
 		}
 	}
 	for q := range all.backlogged {
-		q.releaseToWoken()
+		q.releaseToReadyAlternative()
 	}
 }
 
@@ -188,7 +188,7 @@ func (all *Queues) Usage() map[string]Usage {
 }
 
 func (q *queue) usage() Usage {
-	q.survey()
+	q.refreshServers()
 	// This proxy Pod's share of the slots depends on the priority. Report the share of the highest priority that has
 	// requests, which includes the slots of all lower priorities.
 	var priorities []int
@@ -229,18 +229,18 @@ func (all *Queues) Capacity(cluster string, priority int) Capacity {
 	if q == nil || q.Queue.RequestsPerServer == 0 {
 		return Capacity{}
 	}
-	q.survey()
+	q.refreshServers()
 	if len(q.usable) == 0 {
 		return Capacity{Most: q.slots.capacity.MostOnOneServer(priority)}
 	}
 	v, newcomer := q.slots.vacancy(priority), &Ticket{Request: Request{Priority: priority}, ignoresWindows: true}
-	room := Capacity{Most: 1}
+	capacity := Capacity{Most: 1}
 	for _, s := range q.slots.servers {
-		room.Most = max(room.Most, v.most(s))
-		room.Free = max(room.Free, v.free(s, newcomer))
-		if window := q.Load.WindowOf(q.slots.readerFor(s)); window > 0 {
-			room.Window = min(window, cmp.Or(room.Window, window))
+		capacity.Most = max(capacity.Most, v.most(s))
+		capacity.Free = max(capacity.Free, v.free(s, newcomer))
+		if window := q.Load.WindowOf(q.slots.promptServerFor(s)); window > 0 {
+			capacity.Window = min(window, cmp.Or(capacity.Window, window))
 		}
 	}
-	return room
+	return capacity
 }

@@ -45,7 +45,7 @@ func (r *Refusal) Error() string {
 
 // refuse ends a request's wait with a Refusal, unless a last attempt finds a server on which it can start.
 func (q *queue) refuse(t *Ticket, reason Reason) {
-	if !q.isAsleepFor(t) {
+	if !q.isScaledToZeroFor(t) {
 		// While slots are free, the proxy's own lack of queue space is no reason to reject a request.
 		t.ignoresWindows = reason == Stopped || reason == Full && !t.Overflows
 		hasBegun := q.admitAnywhere(t)
@@ -54,7 +54,7 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 		}
 	}
 	t.refusal = &Refusal{
-		Reason: reason, ScaledToZero: q.isAsleepFor(t), SlotTime: q.Load.SlotTime(), RetryAfter: q.ScaleToZero.RetryAfter,
+		Reason: reason, ScaledToZero: q.isScaledToZeroFor(t), SlotTime: q.Load.SlotTime(), RetryAfter: q.ScaleToZero.RetryAfter,
 		Unschedulable: q.ScaleToZero.Unschedulable, WaitsForSwap: q.ScaleToZero.WaitsForTurn, FailsToStart: q.ScaleToZero.FailsToStart, WaitsForQuota: q.ScaleToZero.WaitsForQuota,
 	}
 	q.drop(t)
@@ -76,19 +76,19 @@ func (q *queue) releaseIfDown() {
 // releaseToReadyAlternative rejects the requests that wait for this model's cold start if an alternative backend has
 // become ready first, so that they can go there. If the two models are swapped on the same GPUs, this model would not
 // start for as long as the alternative is in use.
-func (q *queue) releaseToWoken() {
-	if !q.isAsleep() {
+func (q *queue) releaseToReadyAlternative() {
+	if !q.isScaledToZero() {
 		return
 	}
 	for _, t := range slices.Collect(q.clients.waiting) {
-		if q.isAwaitedInVain(t) {
+		if q.hasReadyAlternative(t) {
 			q.release(t)
 		}
 	}
 }
 
-func (q *queue) isAwaitedInVain(t *Ticket) bool {
-	return q.isAsleep() && slices.ContainsFunc(t.Alternatives, func(name string) bool {
+func (q *queue) hasReadyAlternative(t *Ticket) bool {
+	return q.isScaledToZero() && slices.ContainsFunc(t.Alternatives, func(name string) bool {
 		other := q.all.backends[name]
 		return other != nil && other.Ready
 	})
@@ -107,7 +107,7 @@ func (q *queue) enforceLimits(t *Ticket) {
 	switch {
 	case all.stopped:
 		q.refuse(t, Stopped)
-	case q.isAwaitedInVain(t):
+	case q.hasReadyAlternative(t):
 		q.release(t)
 	case t.size > all.maxBytes:
 		q.refuse(t, Full)
@@ -149,14 +149,16 @@ func (all *Queues) hasTooManyWaiting() bool {
 }
 
 func (q *queue) isOverfull() bool {
-	if q.onlyWaitsToWake() {
+	if q.usesColdStartLimits() {
 		return q.all.byModel[q.ScaleToZero.Model] > q.ScaleToZero.MaxHeld
 	}
 	return q.waiting > q.Queue.MaxWaiting
 }
 
 // usesColdStartLimits reports whether the scale-to-zero limits on waiting apply instead of the queue's own limits.
-func (q *queue) onlyWaitsToWake() bool { return q.isAsleep() || q.Queue.RequestsPerServer == 0 }
+func (q *queue) usesColdStartLimits() bool {
+	return q.isScaledToZero() || q.Queue.RequestsPerServer == 0
+}
 
 // largest finds the owner whose queues are largest in total, as measured by size, and returns that owner's largest
 // queue. newcomer is the queue that has just grown.
@@ -203,12 +205,12 @@ func (t *Ticket) deadline() time.Time {
 	switch {
 	case t.Buffered():
 		return began.Add(maxBuffering)
-	case q.onlyWaitsToWake(), q.isAsleepFor(t):
+	case q.usesColdStartLimits(), q.isScaledToZeroFor(t):
 		return began.Add(q.ScaleToZero.Hold)
-	case t.woke.After(began) && t.woke.After(q.woke):
-		return t.woke.Add(timeout)
-	case q.woke.After(began):
-		return q.woke.Add(timeout)
+	case t.activatedAt.After(began) && t.activatedAt.After(q.activatedAt):
+		return t.activatedAt.Add(timeout)
+	case q.activatedAt.After(began):
+		return q.activatedAt.Add(timeout)
 	}
 	return began.Add(timeout)
 }

@@ -61,7 +61,7 @@ const (
 func (t *Ticket) Buffered() bool { return t.buffering != notBuffered }
 
 func (q *queue) buffersPrompts() bool {
-	return q.ShortPromptsFirst && q.Queue.RequestsPerServer == 0 && !q.isAsleep()
+	return q.ShortPromptsFirst && q.Queue.RequestsPerServer == 0 && !q.isScaledToZero()
 }
 
 // bufferingFor decides whether a request to a backend without a queue has to wait in the buffer, and why.
@@ -132,8 +132,8 @@ func (q *queue) isBacklogged() bool {
 	}
 	q.prefillers = q.Servers.AppendPromptServers(q.prefillers[:0])
 	short, now := q.longestShortPrompt(), time.Now()
-	hasRoom := func(s *load.Server) bool { return q.Load.StreamedBacklog(s, short, now) < speed*maxBacklog.Seconds() }
-	return len(q.prefillers) > 0 && !slices.ContainsFunc(q.prefillers, hasRoom)
+	hasCapacity := func(s *load.Server) bool { return q.Load.StreamedBacklog(s, short, now) < speed*maxBacklog.Seconds() }
+	return len(q.prefillers) > 0 && !slices.ContainsFunc(q.prefillers, hasCapacity)
 }
 
 // yieldTime returns how long a request lets its client's later requests with shorter prompts go first.

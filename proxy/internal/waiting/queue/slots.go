@@ -38,10 +38,10 @@ type slots struct {
 
 // shareInputs holds everything that this proxy Pod's share of the slots depends on.
 type shareInputs struct {
-	capacity *demand.Capacity
-	advice   *demand.BackendAdvice
-	fresh    bool
-	turn     int64
+	capacity  *demand.Capacity
+	advice    *demand.BackendAdvice
+	fresh     bool
+	timeSlice int64
 }
 
 // setServers replaces the usable servers. The old servers' lines must be empty.
@@ -112,7 +112,7 @@ func (all *slots) server(id uint64) *server {
 func (all *slots) share(priority int) *demand.Share {
 	share := all.shares[priority]
 	if share == nil {
-		share = new(all.basis.advice.Share(all.capacity, priority, all.basis.turn))
+		share = new(all.basis.advice.Share(all.capacity, priority, all.basis.timeSlice))
 		if !all.basis.fresh {
 			// The advice is stale, so the other proxy Pods' requests may have ended long ago.
 			share.KeepOneSlot(all.capacity.MayUseReserve(priority))
@@ -125,7 +125,7 @@ func (all *slots) share(priority int) *demand.Share {
 // isFirstChoice reports whether a server has a free slot that no other proxy Pod is counting on.
 func (all *slots) isFirstChoice(s *server) bool {
 	if all.firstChoice == nil {
-		all.firstChoice = all.basis.advice.FirstChoice(all.capacity, all.basis.turn)
+		all.firstChoice = all.basis.advice.FirstChoice(all.capacity, all.basis.timeSlice)
 	}
 	return !s.IsLastResort && (s.AwaitsProbe || s.Slots() < all.firstChoice[s.index])
 }

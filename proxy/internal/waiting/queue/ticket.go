@@ -64,8 +64,8 @@ type Ticket struct {
 	state  state
 	// atOnce is true if Enter admitted the request. activating is true if Enter found that the model needs a cold
 	// start.
-	atOnce, waking bool
-	buffering      buffering
+	atOnce, activating bool
+	buffering          buffering
 	// ignoresWindows is true if the request needs only free slots, even if a server's prompt window is full.
 	ignoresWindows bool
 	// wholePrompt is the original Prompt. Prompt itself is cleared when the request stops waiting for the server that
@@ -96,12 +96,12 @@ type wait struct {
 	yields time.Duration
 	due    time.Time
 	// chosenAt is when the request began to wait for its chosen server.
-	turn time.Time
+	chosenAt time.Time
 	// uncached is how many bytes of the request's prompt the chosen server is expected to process.
 	uncached int
 	// activatedAt is when the first server that knows the request's model name became ready, if the backend already had
 	// other servers.
-	woke time.Time
+	activatedAt time.Time
 
 	backlog             *backlog
 	inBacklog, inClient *list.Element
@@ -116,7 +116,7 @@ type wait struct {
 func (t *Ticket) Admitted() bool { return t.atOnce }
 
 // Activating reports whether the model was scaled to zero, or possibly about to be, when the request arrived.
-func (t *Ticket) Activating() bool { return t.waking }
+func (t *Ticket) Activating() bool { return t.activating }
 
 // Wait blocks until the request is admitted, and then returns nil. Otherwise it returns a *Refusal or ctx's error. size
 // is the memory that the request uses while it waits, in bytes.
@@ -192,7 +192,7 @@ func (t *Ticket) Yield() {
 			t.work.Release()
 			t.queue.finish(t, 0)
 		}
-		t.state, t.atOnce, t.waking, t.buffering, t.server = outside, false, false, notBuffered, 0
+		t.state, t.atOnce, t.activating, t.buffering, t.server = outside, false, false, notBuffered, 0
 		t.queue.dispatch()
 	})
 }
@@ -218,7 +218,7 @@ func (t *Ticket) leave() {
 		if tooLate {
 			t.client.noteGivingUp(t.waited+ran, !q.all.OldestFirst)
 		} else {
-			t.client.noteAnswer(t.waited)
+			t.client.noteSuccess(t.waited)
 		}
 	}
 	t.state = left

@@ -132,9 +132,9 @@ func (v *vacancy) fits(s *server, t *Ticket) bool {
 	if most == 0 {
 		// This proxy Pod's slots are all on other servers. A request that cannot use those servers would otherwise wait
 		// forever.
-		return s.Slots() == 0 && v.hasNoOtherPlace(s, t) && v.freestOf(t, func(*server) bool { return true }) != nil
+		return s.Slots() == 0 && v.hasNoOtherServer(s, t) && v.freestOf(t, func(*server) bool { return true }) != nil
 	}
-	if s.keptFor == t && v.all.now.Sub(t.turn) >= maxWaitForHigher {
+	if s.keptFor == t && v.all.now.Sub(t.chosenAt) >= maxWaitForHigher {
 		// Otherwise a trickle of higher-priority requests would keep the server nearly idle, and this request waiting,
 		// forever.
 		most = min(most, v.shareOn(s).Slots-v.all.load.SlotsAbove(s.Server, t.Priority))
@@ -144,7 +144,7 @@ func (v *vacancy) fits(s *server, t *Ticket) bool {
 
 // hasNoOtherServer reports whether a request has to use s, because it cannot go to any server on which this proxy Pod
 // has slots.
-func (v *vacancy) hasNoOtherPlace(s *server, t *Ticket) bool {
+func (v *vacancy) hasNoOtherServer(s *server, t *Ticket) bool {
 	if t.servers == nil || t.tied {
 		return t.isTiedTo(s)
 	}

@@ -30,8 +30,8 @@ const (
 	// the model's time to first token.
 	setupHeader = "X-Gangway-Setup"
 
-	maxQuestionBytes = 8 << 20
-	maxRefusalBytes  = 4 << 10
+	maxRequestBytes   = 8 << 20
+	maxErrorBodyBytes = 4 << 10
 )
 
 // Relay forwards chat requests from the browser to a proxy Pod of the model's Gateway.
@@ -53,9 +53,9 @@ func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 		http.Error(w, fmt.Sprintf("The model moved to Gateway %s, so your message was not sent. Send it again.", t.Gateway), http.StatusConflict)
 		return
 	}
-	question, err := io.ReadAll(http.MaxBytesReader(w, in.Body, maxQuestionBytes))
+	body, err := io.ReadAll(http.MaxBytesReader(w, in.Body, maxRequestBytes))
 	if err != nil {
-		http.Error(w, fmt.Sprintf("The conversation is larger than %d MiB. Start a new one.", maxQuestionBytes>>20), http.StatusRequestEntityTooLarge)
+		http.Error(w, fmt.Sprintf("The conversation is larger than %d MiB. Start a new one.", maxRequestBytes>>20), http.StatusRequestEntityTooLarge)
 		return
 	}
 	start := time.Now()
@@ -67,35 +67,35 @@ func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 	defer conn.Close()
 	w.Header().Set(setupHeader, strconv.FormatInt(time.Since(start).Milliseconds(), 10))
 	key := in.Header.Get(keyHeader)
-	answer, err := send(in.Context(), conn, t.URL, key, question)
+	response, err := send(in.Context(), conn, t.URL, key, body)
 	if err != nil {
 		http.Error(w, describeFailure(t, err), http.StatusBadGateway)
 		return
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		http.Error(w, describeRefusal(answer, key != ""), http.StatusBadGateway)
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		http.Error(w, describeErrorResponse(response, key != ""), http.StatusBadGateway)
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
-	writeAnsweredBy(w, answer.Header)
-	if _, err := io.Copy(flushing{w}, answer.Body); err != nil {
+	writeRespondingModel(w, response.Header)
+	if _, err := io.Copy(flushWriter{w}, response.Body); err != nil {
 		panic(http.ErrAbortHandler) // The page must not mistake a truncated response for a complete one.
 	}
-	writeAnsweredBy(w, answer.Trailer)
+	writeRespondingModel(w, response.Trailer)
 }
 
 // writeRespondingModel tells the page which model served the request, if the Gateway reported that in h. The name is
 // written as a line of the stream, because after sending keep-alives the Gateway reports it in a trailer, which
 // browsers cannot read.
-func writeAnsweredBy(stream io.Writer, h http.Header) {
+func writeRespondingModel(stream io.Writer, h http.Header) {
 	if model := h.Get(modelrouting.RespondingModelHeader); model != "" {
 		fmt.Fprintf(stream, "\nanswered-by: %s\n\n", model)
 	}
 }
 
 func (r Relay) connect(ctx context.Context, t Target) (net.Conn, error) {
-	pod, port, err := findDataPlane(ctx, r.Reader, t)
+	pod, port, err := findProxyPod(ctx, r.Reader, t)
 	if err != nil {
 		return nil, err
 	}
@@ -104,8 +104,8 @@ func (r Relay) connect(ctx context.Context, t Target) (net.Conn, error) {
 
 // send posts a chat completion request over conn. It builds a new request, so that neither the browser's headers nor
 // anything from the kubeconfig can leak into it. It uses a Transport directly, so that redirects are not followed.
-func send(ctx context.Context, conn net.Conn, address *url.URL, key string, question []byte) (*http.Response, error) {
-	out, err := http.NewRequestWithContext(ctx, http.MethodPost, address.JoinPath("v1/chat/completions").String(), bytes.NewReader(question))
+func send(ctx context.Context, conn net.Conn, address *url.URL, key string, body []byte) (*http.Response, error) {
+	out, err := http.NewRequestWithContext(ctx, http.MethodPost, address.JoinPath("v1/chat/completions").String(), bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
@@ -133,29 +133,29 @@ func describeFailure(t Target, err error) string {
 	return text
 }
 
-func describeRefusal(answer *http.Response, hasKey bool) string {
-	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxRefusalBytes)) // A partial body is better than none.
+func describeErrorResponse(response *http.Response, hasKey bool) string {
+	body, _ := io.ReadAll(io.LimitReader(response.Body, maxErrorBodyBytes)) // A partial body is better than none.
 	var openAI struct{ Error struct{ Message string } }
 	_ = json.Unmarshal(body, &openAI) // A body in another format is shown unchanged.
-	said := strings.TrimSpace(cmp.Or(openAI.Error.Message, string(body), http.StatusText(answer.StatusCode)))
-	switch code := answer.StatusCode; {
+	said := strings.TrimSpace(cmp.Or(openAI.Error.Message, string(body), http.StatusText(response.StatusCode)))
+	switch code := response.StatusCode; {
 	case code == http.StatusUnauthorized && hasKey:
 		return "The API key was rejected (status 401): " + said
 	case code == http.StatusUnauthorized:
 		return "This model requires an API key (status 401). Paste one into the field above and send your message again."
 	case code/100 == 3:
-		return fmt.Sprintf("The Gateway redirected the request to %q (status %d), but the chat does not follow redirects.", answer.Header.Get("Location"), code)
-	case answer.Header.Get(modelrouting.RespondingModelHeader) != "":
-		return fmt.Sprintf("The request failed at model %q (status %d): %s", answer.Header.Get(modelrouting.RespondingModelHeader), code, said)
+		return fmt.Sprintf("The Gateway redirected the request to %q (status %d), but the chat does not follow redirects.", response.Header.Get("Location"), code)
+	case response.Header.Get(modelrouting.RespondingModelHeader) != "":
+		return fmt.Sprintf("The request failed at model %q (status %d): %s", response.Header.Get(modelrouting.RespondingModelHeader), code, said)
 	default:
 		return fmt.Sprintf("The request failed (status %d): %s", code, said)
 	}
 }
 
 // flushWriter flushes after every write, so that each token reaches the browser immediately.
-type flushing struct{ w http.ResponseWriter }
+type flushWriter struct{ w http.ResponseWriter }
 
-func (f flushing) Write(p []byte) (int, error) {
+func (f flushWriter) Write(p []byte) (int, error) {
 	n, err := f.w.Write(p)
 	return n, cmp.Or(err, http.NewResponseController(f.w).Flush())
 }

@@ -46,15 +46,15 @@ func secret() string {
 }
 
 // URL returns the console's URL with its access token, which stays valid for as long as the console runs.
-func (g *Authenticator) URL() string { return "http://" + g.address + "/?token=" + g.token }
+func (a *Authenticator) URL() string { return "http://" + a.address + "/?token=" + a.token }
 
 // OneTimeURL returns the console's URL with a ticket that can be redeemed only once, so it is safe to pass on a
 // browser's command line.
-func (g *Authenticator) OneTimeURL() string { return "http://" + g.address + "/?token=" + g.ticket }
+func (a *Authenticator) OneTimeURL() string { return "http://" + a.address + "/?token=" + a.ticket }
 
 // RequireLocalOrigin returns a handler that sets the security headers and rejects requests from other sites, including
 // a site whose name resolves to this machine (DNS rebinding).
-func (g *Authenticator) RequireLocalOrigin(next http.Handler) http.Handler {
+func (a *Authenticator) RequireLocalOrigin(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		h := w.Header()
 		h.Set("Content-Security-Policy", policy)
@@ -65,8 +65,8 @@ func (g *Authenticator) RequireLocalOrigin(next http.Handler) http.Handler {
 		h.Set("Cross-Origin-Resource-Policy", "same-origin")
 		h.Set("Cache-Control", "no-store")
 		switch origin := r.Header.Get("Origin"); {
-		case !g.isOwnHost(r.Host):
-			http.Error(w, fmt.Sprintf("The Host header is %.100q. The console only accepts requests for %s.", r.Host, g.address), http.StatusForbidden)
+		case !a.isOwnHost(r.Host):
+			http.Error(w, fmt.Sprintf("The Host header is %.100q. The console only accepts requests for %s.", r.Host, a.address), http.StatusForbidden)
 		case origin != "" && origin != "http://"+r.Host:
 			http.Error(w, fmt.Sprintf("The Origin header is %.100q. The console only accepts requests from its own page.", origin), http.StatusForbidden)
 		default:
@@ -75,9 +75,9 @@ func (g *Authenticator) RequireLocalOrigin(next http.Handler) http.Handler {
 	})
 }
 
-func (g *Authenticator) isOwnHost(host string) bool {
+func (a *Authenticator) isOwnHost(host string) bool {
 	u := url.URL{Host: host}
-	return (u.Hostname() == "127.0.0.1" || u.Hostname() == "localhost") && cmp.Or(u.Port(), "80") == g.port
+	return (u.Hostname() == "127.0.0.1" || u.Hostname() == "localhost") && cmp.Or(u.Port(), "80") == a.port
 }
 
 type handOverKey struct{}
@@ -91,22 +91,22 @@ func TokenForPage(r *http.Request) string {
 
 // RequireToken returns a handler that passes authenticated requests to next, and all other requests to reject. A
 // request is authenticated by a bearer token or, for GET, by the token or unused ticket in its URL.
-func (g *Authenticator) RequireToken(next, refuse http.Handler) http.Handler {
+func (a *Authenticator) RequireToken(next, reject http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
-		case equal(r.Header.Get("Authorization"), "Bearer "+g.token):
+		case equal(r.Header.Get("Authorization"), "Bearer "+a.token):
 			next.ServeHTTP(w, r)
-		case r.Method == http.MethodGet && g.redeem(r.URL.Query().Get("token")):
-			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), handOverKey{}, g.token)))
+		case r.Method == http.MethodGet && a.redeem(r.URL.Query().Get("token")):
+			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), handOverKey{}, a.token)))
 		default:
 			w.Header().Set("WWW-Authenticate", "Bearer")
-			refuse.ServeHTTP(w, r)
+			reject.ServeHTTP(w, r)
 		}
 	})
 }
 
-func (g *Authenticator) redeem(given string) bool {
-	return equal(given, g.token) || equal(given, g.ticket) && !g.isUsed.Swap(true)
+func (a *Authenticator) redeem(given string) bool {
+	return equal(given, a.token) || equal(given, a.ticket) && !a.isUsed.Swap(true)
 }
 
 func equal(a, b string) bool { return subtle.ConstantTimeCompare([]byte(a), []byte(b)) == 1 }

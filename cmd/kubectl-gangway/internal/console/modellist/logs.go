@@ -17,13 +17,13 @@ const (
 	maxLogs = 20
 	// logTimeout limits how long an inspection waits for logs, so that an unreachable node does not delay every
 	// inspection. A log that arrives later appears in the next inspection.
-	logPatience = 300 * time.Millisecond
+	logTimeout = 300 * time.Millisecond
 )
 
 // completeExits adds the logs of exited containers to m with diagnosis.CompleteExits. Because the console inspects a
 // model repeatedly, it caches the logs and limits their number and the time spent waiting for them.
 func completeExits(ctx context.Context, logs *ttlcache.Cache[diagnosis.Exit, string], m *evidence.Model) {
-	ctx, cancel := context.WithTimeout(ctx, logPatience)
+	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	asked := 0
 	diagnosis.CompleteExits(ctx, func(ctx context.Context, e diagnosis.Exit) (string, error) {

@@ -44,7 +44,7 @@ type Phase struct {
 
 // transientReasons lists the model-level condition reasons that resolve by themselves. modelstatus.IsTransient covers
 // the reasons of a model's components.
-var passing = []string{
+var transientReasons = []string{
 	workloadv1alpha1.ReasonRollingUpdate, workloadv1alpha1.ReasonRolloutPaused, workloadv1alpha1.ReasonWaitingForGatewayController,
 	aiinfrav1alpha1.ReasonReplicasNotReady, aiinfrav1alpha1.ReasonDeploymentProgressing,
 }
@@ -61,7 +61,7 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 		return Phase{Tone: Changing, Word: "Deleting"}
 	case reason == "":
 		return Phase{Tone: Changing, Word: "New", Message: message}
-	case !isReady && !modelstatus.IsTransient(modelstatus.State(reason)) && !slices.Contains(passing, reason):
+	case !isReady && !modelstatus.IsTransient(modelstatus.State(reason)) && !slices.Contains(transientReasons, reason):
 		return Phase{Tone: Failing, Word: HumanizeReason(reason), Message: message}
 	case isReady && meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionAsleep):
 		return Phase{Tone: Resting, Word: "Scaled to zero", Message: message, IsScaledToZero: true}
@@ -78,7 +78,7 @@ func phaseOf(m modelstatus.Model, conditions []metav1.Condition) Phase {
 }
 
 // reasonLabels maps the condition reasons that are not self-explanatory to plainer labels.
-var plainer = map[string]string{
+var reasonLabels = map[string]string{
 	workloadv1alpha1.ReasonWeightsPending:              "Downloading",
 	workloadv1alpha1.ReasonGroupsCreating:              "Starting",
 	workloadv1alpha1.ReasonPodsNotReady:                "Not ready",
@@ -97,5 +97,5 @@ var wordStart = regexp.MustCompile(`\B[A-Z][a-z]`)
 
 // HumanizeReason converts a condition reason to plain words, such as "Image pull failed" for ImagePullFailed.
 func HumanizeReason(reason string) string {
-	return cmp.Or(plainer[reason], wordStart.ReplaceAllStringFunc(reason, func(start string) string { return " " + strings.ToLower(start) }))
+	return cmp.Or(reasonLabels[reason], wordStart.ReplaceAllStringFunc(reason, func(start string) string { return " " + strings.ToLower(start) }))
 }

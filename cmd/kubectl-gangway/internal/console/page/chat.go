@@ -41,24 +41,24 @@ func DefaultChatModel(models []modellist.Model) (_ modellist.Model, exists bool)
 }
 
 // View returns the chat page, with the list of models to choose from and example client code.
-func (v Chat) View(frame Frame) View {
+func (c Chat) View(frame Frame) View {
 	out := struct {
 		Chat
 		Choices  []modelinfo.ID
 		Snippets []snippet
-	}{Chat: v}
+	}{Chat: c}
 	for i := range frame.Models {
 		out.Choices = append(out.Choices, frame.Models[i].ID)
 	}
 	slices.SortFunc(out.Choices, func(a, b modelinfo.ID) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 	})
-	if t := v.Target; v.Err == nil {
+	if t := c.Target; c.Err == nil {
 		out.Snippets = clientSnippets(t.URL.String(), t.Model)
-		if s := v.Service; s != nil {
+		if s := c.Service; s != nil {
 			forward := frame.Kubectl(s.Namespace, "port-forward", "service/"+s.Name, fmt.Sprint(forwardedPort, ":", t.Port()))
 			out.Snippets = slices.Insert(out.Snippets, 1, portForwardSnippet(t.URL.String(), t.Model, forward))
 		}
 	}
-	return View{Tab: "chat", Title: "Chat with " + v.Name, URL: "/chat/" + v.ID.Path(), template: "chat.html", values: out}
+	return View{Tab: "chat", Title: "Chat with " + c.Name, URL: "/chat/" + c.ID.Path(), template: "chat.html", values: out}
 }

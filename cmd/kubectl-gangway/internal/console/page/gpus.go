@@ -85,36 +85,36 @@ type waiterRow struct {
 }
 
 // View returns the GPUs page. It returns a notice instead while the first count is loading, or if counting failed.
-func (v GPUs) View(frame Frame) View {
-	c := v.Allocation
+func (u GPUs) View(frame Frame) View {
+	c := u.Allocation
 	switch {
-	case errors.Is(v.Err, ttlcache.ErrPending):
+	case errors.Is(u.Err, ttlcache.ErrPending):
 		return notice{Title: "Counting the GPUs", Text: "Loading nodes and their Pods."}.view("gpus", http.StatusOK)
-	case v.Err != nil:
-		return notice{Title: "Cannot count the GPUs", Text: sentence(v.Err.Error())}.view("gpus", http.StatusServiceUnavailable)
+	case u.Err != nil:
+		return notice{Title: "Cannot count the GPUs", Text: sentence(u.Err.Error())}.view("gpus", http.StatusServiceUnavailable)
 	}
 	out := gpusValues{Headline: gpusHeadline(c), WithoutGPUs: c.WithoutGPUs, IsPartial: c.IsPartial}
 	namespace := ""
 	if c.IsPartial {
-		namespace = v.Namespace
+		namespace = u.Namespace
 	}
 	out.Commands = []snippet{{Title: "Show each node", Text: frame.Kubectl(namespace, "gangway", "gpus", "-o", "wide")}}
 	for _, gap := range c.Gaps {
 		out.Gaps = append(out.Gaps, sentence(gap))
 	}
-	if v.Holder != "" {
-		out.Selection = "Showing only the nodes that " + v.Holder + " uses."
-	} else if v.ShowsAll {
+	if u.Holder != "" {
+		out.Selection = "Showing only the nodes that " + u.Holder + " uses."
+	} else if u.ShowsAll {
 		out.Selection = "Showing everything."
 	}
-	if !v.ShowsAll {
+	if !u.ShowsAll {
 		c, out.UnusedShares = c.WithoutUnusedShares()
 	}
 	marks := marksOf(c, frame)
 	for _, pool := range c.Pools {
-		out.Pools = append(out.Pools, v.poolCard(pool, marks))
+		out.Pools = append(out.Pools, u.poolCard(pool, marks))
 	}
-	shown := v.limit(len(c.Waiting), maxWaiters)
+	shown := u.limit(len(c.Waiting), maxWaiters)
 	out.MoreWaiters = len(c.Waiting) - shown
 	for _, w := range c.Waiting[:shown] {
 		row := waiterRow{Waiter: w, mark: marks[w.ID], Age: w.Age(frame.Now)}
@@ -142,16 +142,16 @@ func gpusHeadline(c allocation.Report) string {
 	return fmt.Sprintf("%s of %s free", grouped(free), countOf(int(total), "GPU"))
 }
 
-func (v GPUs) limit(items, most int) int {
-	if v.ShowsAll {
+func (u GPUs) limit(items, most int) int {
+	if u.ShowsAll {
 		return items
 	}
 	return min(items, most)
 }
 
-func (v GPUs) poolCard(pool allocation.Pool, marks map[modelinfo.ID]mark) poolCard {
-	card := poolCard{Pool: pool, Figures: v.figures(pool)}
-	shown := v.limit(len(pool.Holders), maxHolders)
+func (u GPUs) poolCard(pool allocation.Pool, marks map[modelinfo.ID]mark) poolCard {
+	card := poolCard{Pool: pool, Figures: u.figures(pool)}
+	shown := u.limit(len(pool.Holders), maxHolders)
 	if rest := pool.Holders[shown:]; len(rest) > 0 {
 		card.MoreHolders = countOf(len(rest), "more holder")
 		if idle := allocation.CountIdle(rest); idle > 0 {
@@ -162,9 +162,9 @@ func (v GPUs) poolCard(pool allocation.Pool, marks map[modelinfo.ID]mark) poolCa
 		card.Legend = append(card.Legend, legendEntry{h, marks[h.ID], "/gpus?" + url.Values{"holder": {h.ID.Path()}}.Encode()})
 	}
 	nodes := pool.Nodes
-	if v.Holder != "" {
+	if u.Holder != "" {
 		nodes = slices.DeleteFunc(slices.Clone(nodes), func(n allocation.Node) bool {
-			return !slices.ContainsFunc(n.Holders, func(h allocation.Holder) bool { return h.ID.Path() == v.Holder })
+			return !slices.ContainsFunc(n.Holders, func(h allocation.Holder) bool { return h.ID.Path() == u.Holder })
 		})
 	}
 	rows := nodeRows(nodes, marks)
@@ -173,7 +173,7 @@ func (v GPUs) poolCard(pool allocation.Pool, marks map[modelinfo.ID]mark) poolCa
 		card.Bar = poolBar(pool, marks)
 	}
 	isUnusedShares := pool.Part != "" && len(pool.Holders) == 0
-	if !v.ShowsAll && v.Holder == "" && (len(rows) > maxNodeRows || isUnusedShares) {
+	if !u.ShowsAll && u.Holder == "" && (len(rows) > maxNodeRows || isUnusedShares) {
 		rows = joinAlike(rows)
 		card.IsJoined = len(rows) < len(nodes)
 		for _, row := range rows[min(len(rows), maxNodeRows):] {
@@ -186,7 +186,7 @@ func (v GPUs) poolCard(pool allocation.Pool, marks map[modelinfo.ID]mark) poolCa
 	return card
 }
 
-func (v GPUs) figures(pool allocation.Pool) []poolFigure {
+func (u GPUs) figures(pool allocation.Pool) []poolFigure {
 	text := func(n *int64) string {
 		if n == nil {
 			return "unknown"
@@ -194,7 +194,7 @@ func (v GPUs) figures(pool allocation.Pool) []poolFigure {
 		return grouped(*n)
 	}
 	all := []poolFigure{{"Total", text(pool.Total)}, {"Held", text(&pool.Held)}}
-	if v.Allocation.IsPartial {
+	if u.Allocation.IsPartial {
 		all[1].Title = "Held, at least"
 	}
 	if ptr.Deref(pool.Unavailable, 0) > 0 {

@@ -119,12 +119,12 @@ func unheldBlocks(c allocation.Counts) (blocks []block) {
 
 // arrange sets the position and width of the blocks, so that they lie side by side in a row whose full width represents
 // total GPUs.
-func arrange(blocks []block, room int64) []block {
+func arrange(blocks []block, total int64) []block {
 	var used int64
 	for i := range blocks {
 		b := &blocks[i]
-		b.X, b.Width = percentOf(float64(used), float64(room)), percentOf(float64(b.GPUs), float64(room))
-		if room <= maxCells {
+		b.X, b.Width = percentOf(float64(used), float64(total)), percentOf(float64(b.GPUs), float64(total))
+		if total <= maxCells {
 			b.Cells = make([]struct{}, b.GPUs)
 		}
 		used += b.GPUs
@@ -136,9 +136,9 @@ func arrange(blocks []block, room int64) []block {
 // remaining holders share one block.
 func poolBar(pool allocation.Pool, marks map[modelinfo.ID]mark) []block {
 	var blocks []block
-	room := ptr.Deref(pool.Total, pool.Held)
+	total := ptr.Deref(pool.Total, pool.Held)
 	for i, h := range pool.Holders {
-		if i == maxHolders || 100*h.GPUs < 4*room {
+		if i == maxHolders || 100*h.GPUs < 4*total {
 			rest := allocation.Sum(pool.Holders[i:]).GPUs
 			label := countOf(len(pool.Holders)-i, "small holder")
 			blocks = append(blocks, block{Class: "tool", Label: label, Title: fmt.Sprintf("%s: %d", label, rest), GPUs: rest})
@@ -146,7 +146,7 @@ func poolBar(pool allocation.Pool, marks map[modelinfo.ID]mark) []block {
 		}
 		blocks = append(blocks, holderBlock(h, marks[h.ID]))
 	}
-	return arrange(append(blocks, unheldBlocks(pool.Counts)...), room)
+	return arrange(append(blocks, unheldBlocks(pool.Counts)...), total)
 }
 
 // nodeRow shows the GPUs of a node.
@@ -161,9 +161,9 @@ type nodeRow struct {
 
 // nodeRows returns a row for each node. All rows use the same scale, so a GPU has the same width on every node.
 func nodeRows(nodes []allocation.Node, marks map[modelinfo.ID]mark) []nodeRow {
-	var room int64
+	var total int64
 	for _, n := range nodes {
-		room = max(room, ptr.Deref(n.Total, n.Held))
+		total = max(total, ptr.Deref(n.Total, n.Held))
 	}
 	rows := make([]nodeRow, len(nodes))
 	for i, n := range nodes {
@@ -176,7 +176,7 @@ func nodeRows(nodes []allocation.Node, marks map[modelinfo.ID]mark) []nodeRow {
 		for _, b := range blocks {
 			titles = append(titles, b.Title)
 		}
-		rows[i] = nodeRow{Node: n, Blocks: arrange(blocks, room), Words: strings.Join(titles, "; ")}
+		rows[i] = nodeRow{Node: n, Blocks: arrange(blocks, total), Words: strings.Join(titles, "; ")}
 	}
 	return rows
 }

@@ -37,12 +37,12 @@ func LogRequestOf(query url.Values) podlog.Request {
 	return podlog.Request{Pod: query.Get("pod"), Container: query.Get("container"), IsPrevious: query.Has("previous")}
 }
 
-func queryOf(wish podlog.Request) string {
-	query := url.Values{"pod": {wish.Pod}}
-	if wish.Container != "" {
-		query.Set("container", wish.Container)
+func queryOf(request podlog.Request) string {
+	query := url.Values{"pod": {request.Pod}}
+	if request.Container != "" {
+		query.Set("container", request.Container)
 	}
-	if wish.IsPrevious {
+	if request.IsPrevious {
 		query.Set("previous", "1")
 	}
 	return "?" + query.Encode()
@@ -58,14 +58,14 @@ func (l Log) values(frame Frame) *logValues {
 		out.PodOptions = append(out.PodOptions, option{pod, queryOf(podlog.Request{Pod: pod}), pod == l.Pod})
 	}
 	for _, c := range l.Containers {
-		label, wish := c.Name, podlog.Request{Pod: l.Pod, Container: c.Name}
+		label, request := c.Name, podlog.Request{Pod: l.Pod, Container: c.Name}
 		if c.IsInit {
 			label += " (init)"
 		}
-		out.ContainerOptions = append(out.ContainerOptions, option{label, queryOf(wish), c.Name == l.Container && !l.IsPrevious})
+		out.ContainerOptions = append(out.ContainerOptions, option{label, queryOf(request), c.Name == l.Container && !l.IsPrevious})
 		if c.HasPrevious {
-			wish.IsPrevious = true
-			out.ContainerOptions = append(out.ContainerOptions, option{label + ", previous run", queryOf(wish), c.Name == l.Container && l.IsPrevious})
+			request.IsPrevious = true
+			out.ContainerOptions = append(out.ContainerOptions, option{label + ", previous run", queryOf(request), c.Name == l.Container && l.IsPrevious})
 		}
 	}
 	args := []string{"logs", l.Pod, "-c", l.Container}

@@ -88,18 +88,18 @@ type event struct {
 }
 
 // View returns the model's page, with its diagnosis, Pods, traffic, Events and log.
-func (v Model) View(frame Frame) View {
-	found, t := &v.Inspection, timelineOf(v.Traffic, v.Model)
+func (m Model) View(frame Frame) View {
+	found, t := &m.Inspection, timelineOf(m.Traffic, m.Model)
 	out := modelValues{
-		Model: v.Model, Summary: cmp.Or(found.Why.Summary, v.Phase.Message), Rollout: found.Status.Rollout, Gaps: v.gaps(frame),
-		Download: downloadOf(found.Weights), Servers: serversOf(v.Backends, v.BackendsErr, found.Pods), Commands: v.commands(frame),
+		Model: m.Model, Summary: cmp.Or(found.Why.Summary, m.Phase.Message), Rollout: found.Status.Rollout, Gaps: m.gaps(frame),
+		Download: downloadOf(found.Weights), Servers: serversOf(m.Backends, m.BackendsErr, found.Pods), Commands: m.commands(frame),
 		Picture:     topology.Draw(found.Status.Parts, func(pod string) bool { return found.Pods[pod].IsEarlier }),
-		Description: found.Description, IsRollingOut: found.Status.Rollout != "", Log: v.Log.values(frame),
-		Clients: clientRows(v.Traffic, func(model string) bool { return model == v.Meter }),
-		Aliases: aliasCards(v.Traffic, frame, v.Model),
+		Description: found.Description, IsRollingOut: found.Status.Rollout != "", Log: m.Log.values(frame),
+		Clients: clientRows(m.Traffic, func(model string) bool { return model == m.Meter }),
+		Aliases: aliasCards(m.Traffic, frame, m.Model),
 	}
-	if v.Since != nil {
-		out.Age = ageOf(v.Since.Time, frame.Now)
+	if m.Since != nil {
+		out.Age = ageOf(m.Since.Time, frame.Now)
 	}
 	for _, f := range modelstatus.Merge(found.Why.Findings) {
 		switch {
@@ -114,29 +114,29 @@ func (v Model) View(frame Frame) View {
 	}
 	if slices.ContainsFunc(t.history, func(s traffichistory.Sample) bool { return t.in(s) != nil }) {
 		out.Charts = chartsOf(t)
-	} else if len(v.Traffic.Gateways) > 0 && v.Phase.Tone == modellist.Serving {
+	} else if len(m.Traffic.Gateways) > 0 && m.Phase.Tone == modellist.Serving {
 		out.Gaps = append(out.Gaps, "Charts appear after the model's first request through Gangway's own Gateway.")
 	}
 	for _, e := range found.Events {
 		out.Events = withEvent(out.Events, event{Entry: e, Age: ageOf(e.Time.Time, frame.Now)})
 	}
 	out.dropRepeats(found.Why.Answer)
-	return View{Tab: "models", Title: v.Name, template: "model.html", values: out}
+	return View{Tab: "models", Title: m.Name, template: "model.html", values: out}
 }
 
 func ageOf(since, now time.Time) string { return duration.HumanDuration(max(0, now.Sub(since))) }
 
-func (v Model) gaps(frame Frame) (gaps []string) {
+func (m Model) gaps(frame Frame) (gaps []string) {
 	switch {
-	case errors.Is(v.InspectionErr, ttlcache.ErrPending):
+	case errors.Is(m.InspectionErr, ttlcache.ErrPending):
 		gaps = append(gaps, "Loading the model's Pods.")
-	case v.InspectionErr != nil:
-		gaps = append(gaps, "Cannot read the model's objects: "+v.InspectionErr.Error())
+	case m.InspectionErr != nil:
+		gaps = append(gaps, "Cannot read the model's objects: "+m.InspectionErr.Error())
 	}
-	if missing := v.Inspection.Why.Missing; len(missing) > 0 {
+	if missing := m.Inspection.Why.Missing; len(missing) > 0 {
 		gaps = append(gaps, "This page may be incomplete because you do not have permission to read "+cli.Shorten(forbidden.Kinds(missing), 5)+".")
 	}
-	return append(gaps, trafficGaps(v.Traffic, frame)...)
+	return append(gaps, trafficGaps(m.Traffic, frame)...)
 }
 
 func findingOf(f explain.Finding, now time.Time) finding {
@@ -174,14 +174,14 @@ func chartsOf(t timeline) []chart {
 
 // commands returns kubectl commands that the user might run next. The page offers them because the console itself is
 // read-only.
-func (v Model) commands(frame Frame) (all []snippet) {
+func (m Model) commands(frame Frame) (all []snippet) {
 	add := func(title, verb string, flags ...string) {
-		args := slices.Concat([]string{"gangway", verb, modelstatus.Argument(&v.Model.Model)}, flags)
-		all = append(all, snippet{Title: title, Text: frame.Kubectl(v.Namespace, args...)})
+		args := slices.Concat([]string{"gangway", verb, modelstatus.Argument(&m.Model.Model)}, flags)
+		all = append(all, snippet{Title: title, Text: frame.Kubectl(m.Namespace, args...)})
 	}
 	add("Explain", "why")
 	add("Follow", "status", "--watch")
-	if v.Inspection.Status.Rollout != "" {
+	if m.Inspection.Status.Rollout != "" {
 		add("Pause the rollout", "pause")
 		add("Roll back", "undo")
 	}

@@ -82,30 +82,30 @@ type budget struct {
 }
 
 // View returns the usage page, with the month's charts, its tables of clients and models, and the current budgets.
-func (v Usage) View(frame Frame) View {
-	out := usageValues{Month: v.Month.Format("January 2006"), Previous: v.Month.AddDate(0, -1, 0).Format(MonthLayout), Gaps: v.gaps()}
-	next := v.Month.AddDate(0, 1, 0)
+func (u Usage) View(frame Frame) View {
+	out := usageValues{Month: u.Month.Format("January 2006"), Previous: u.Month.AddDate(0, -1, 0).Format(MonthLayout), Gaps: u.gaps()}
+	next := u.Month.AddDate(0, 1, 0)
 	isCurrent := next.After(frame.Now)
 	if !isCurrent {
 		out.Next = next.Format(MonthLayout)
 	}
 	days := map[string]spending.Totals{}
-	for _, g := range v.Sums.ByDay {
+	for _, g := range u.Sums.ByDay {
 		for _, r := range g.Rows {
 			days[r.Day], out.Total.Totals = days[r.Day].Plus(r.Totals), out.Total.Plus(r.Totals)
 		}
 	}
 	price := priceFormat(out.Total.Cost)
 	out.Total.Price = price(out.Total.Cost)
-	out.Charts = dayCharts(v.Month, days, price)
+	out.Charts = dayCharts(u.Month, days, price)
 	out.Tables = []usageTable{
-		tableOf("Clients", "Client", v.Sums.ByClient, price, v.labelClient),
-		tableOf("Models", "Model", v.Sums.ByModel, price, func(_ string, r spending.Row) (name, link string) { return r.Model, "" }),
+		tableOf("Clients", "Client", u.Sums.ByClient, price, u.labelClient),
+		tableOf("Models", "Model", u.Sums.ByModel, price, func(_ string, r spending.Row) (name, link string) { return r.Model, "" }),
 	}
 	if isCurrent { // Budgets are known only for the current month.
-		out.Budgets = budgetsOf(v.Sums.ByClient, maxUsageRows)
+		out.Budgets = budgetsOf(u.Sums.ByClient, maxUsageRows)
 	}
-	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+v.Month.Format(MonthLayout), "--by=day,client,model", "-o", "csv")
+	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+u.Month.Format(MonthLayout), "--by=day,client,model", "-o", "csv")
 	out.Commands = []snippet{{Title: "Export as CSV", Text: export}}
 	return View{Tab: "usage", Title: "Usage", template: "usage.html", values: out}
 }
@@ -121,25 +121,25 @@ func priceFormat(total spending.Money) func(spending.Money) string {
 // labeler returns the name to show for a usage row, and the URL that the name links to, or "" for no link.
 type labeler func(gateway string, r spending.Row) (name, link string)
 
-func (v Usage) labelClient(gateway string, r spending.Row) (name, link string) {
+func (u Usage) labelClient(gateway string, r spending.Row) (name, link string) {
 	if r.Client != "" {
-		link = Client{gateway, r.Policy, r.Client}.usersURL(v.Month)
+		link = Client{gateway, r.Policy, r.Client}.usersURL(u.Month)
 	}
 	return metricformat.OrNone(r.Client), link
 }
 
-func (v Usage) gaps() (gaps []string) {
+func (u Usage) gaps() (gaps []string) {
 	switch {
-	case errors.Is(v.Err, ttlcache.ErrPending):
+	case errors.Is(u.Err, ttlcache.ErrPending):
 		return []string{"Loading usage."}
-	case v.Err != nil && v.Sums.Time.IsZero():
-		return []string{"Usage is not shown: " + v.Err.Error()}
-	case v.Err != nil:
-		gaps = append(gaps, fmt.Sprintf("Usage was last updated at %s: %s", clock(v.Sums.Time), v.Err))
-	case v.Sums.Failures != nil:
-		gaps = append(gaps, "The totals are incomplete: "+v.Sums.Failures.Error())
+	case u.Err != nil && u.Sums.Time.IsZero():
+		return []string{"Usage is not shown: " + u.Err.Error()}
+	case u.Err != nil:
+		gaps = append(gaps, fmt.Sprintf("Usage was last updated at %s: %s", clock(u.Sums.Time), u.Err))
+	case u.Sums.Failures != nil:
+		gaps = append(gaps, "The totals are incomplete: "+u.Sums.Failures.Error())
 	}
-	return append(gaps, metricformat.UsageNotes(v.Sums.Query, v.Sums.ByClient)...)
+	return append(gaps, metricformat.UsageNotes(u.Sums.Query, u.Sums.ByClient)...)
 }
 
 // tableOf builds a usage table with the most expensive rows first. As in the output of kubectl gangway usage, the

@@ -48,23 +48,23 @@ type usersValues struct {
 }
 
 // View returns the users page. The total always covers the whole client, regardless of the filter.
-func (v Users) View(frame Frame) View {
-	v.Sums.ByClient = v.usersWith("")
+func (u Users) View(frame Frame) View {
+	u.Sums.ByClient = u.usersWith("")
 	out := usersValues{
-		Client: metricformat.QuoteUnprintable(metricformat.OrNone(v.Client.Name)), Month: v.Month.Format("January 2006"), MonthInURL: v.Month.Format(MonthLayout),
-		Filter: v.Filter, Gaps: v.gaps(),
+		Client: metricformat.QuoteUnprintable(metricformat.OrNone(u.Client.Name)), Month: u.Month.Format("January 2006"), MonthInURL: u.Month.Format(MonthLayout),
+		Filter: u.Filter, Gaps: u.gaps(),
 	}
-	for _, g := range v.Sums.ByClient {
+	for _, g := range u.Sums.ByClient {
 		for _, r := range g.Rows {
 			out.Total.Totals = out.Total.Plus(r.Totals)
 		}
 	}
-	price, matching := priceFormat(out.Total.Cost), v.usersWith(v.Filter)
+	price, matching := priceFormat(out.Total.Cost), u.usersWith(u.Filter)
 	out.Total.Price = price(out.Total.Cost)
 	out.Table = tableOf("Users", "User", matching, price, func(_ string, r spending.Row) (name, link string) {
 		return metricformat.OrNone(metricformat.User(r.User)), ""
 	})
-	if v.Month.Equal(spending.Month.Start(frame.Now)) { // Budgets are known only for the current month.
+	if u.Month.Equal(spending.Month.Start(frame.Now)) { // Budgets are known only for the current month.
 		out.Budgets = budgetsOf(matching, maxUserBudgets)
 	}
 	export := frame.Kubectl(frame.Namespace, "gangway", "usage", "--month="+out.MonthInURL, "--by=client,user", "-o", "csv")
@@ -74,12 +74,12 @@ func (v Users) View(frame Frame) View {
 
 // usersWith returns the usage rows and budgets of the client's users whose names contain part, ignoring case. It
 // returns copies, because all browser tabs share the Sums.
-func (v Users) usersWith(part string) (found []adminclient.GatewayUsage) {
+func (u Users) usersWith(part string) (found []adminclient.GatewayUsage) {
 	part = strings.ToLower(strings.TrimSpace(part))
 	matches := func(policy, client, user string) bool {
-		return policy == v.Client.Policy && client == v.Client.Name && strings.Contains(strings.ToLower(metricformat.OrNone(user)), part)
+		return policy == u.Client.Policy && client == u.Client.Name && strings.Contains(strings.ToLower(metricformat.OrNone(user)), part)
 	}
-	for _, g := range v.Sums.ByClient {
+	for _, g := range u.Sums.ByClient {
 		kept := g
 		kept.Rows, kept.Budgets = nil, nil
 		for _, r := range g.Rows {

@@ -47,7 +47,7 @@ type Container struct {
 
 // Choose selects the log to show for a request. It selects only among the given Pods, which belong to one model, so a
 // Request cannot expose the log of any other Pod.
-func Choose(pods []*corev1.Pod, wish Request) (c Choice) {
+func Choose(pods []*corev1.Pod, request Request) (c Choice) {
 	if len(pods) == 0 {
 		return c
 	}
@@ -55,9 +55,9 @@ func Choose(pods []*corev1.Pod, wish Request) (c Choice) {
 	slices.SortFunc(pods, func(a, b *corev1.Pod) int {
 		return cmp.Or(cmp.Compare(rankOf(a), rankOf(b)), cmp.Compare(a.Name, b.Name))
 	})
-	pod := pods[max(0, slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.Name == wish.Pod }))]
-	if wish.Pod != "" && wish.Pod != pod.Name {
-		c.Notes = append(c.Notes, fmt.Sprintf("The model no longer has a Pod named %.253q, so this log is from another of its Pods.", wish.Pod))
+	pod := pods[max(0, slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.Name == request.Pod }))]
+	if request.Pod != "" && request.Pod != pod.Name {
+		c.Notes = append(c.Notes, fmt.Sprintf("The model no longer has a Pod named %.253q, so this log is from another of its Pods.", request.Pod))
 	}
 	c.Pods = []string{pod.Name}
 	for _, other := range pods[:min(len(pods), maxPods)] {
@@ -66,13 +66,13 @@ func Choose(pods []*corev1.Pod, wish Request) (c Choice) {
 	slices.Sort(c.Pods)
 	c.Pods, c.Containers, c.spec = slices.Compact(c.Pods), containersOf(pod), &pod.Spec
 
-	if !slices.ContainsFunc(c.Containers, func(other Container) bool { return other.Name == wish.Container }) {
-		wish.Container, wish.IsPrevious = containerAtWork(pod), false
+	if !slices.ContainsFunc(c.Containers, func(other Container) bool { return other.Name == request.Container }) {
+		request.Container, request.IsPrevious = containerAtWork(pod), false
 	}
-	status := statusOf(pod, wish.Container)
+	status := statusOf(pod, request.Container)
 	hasPrevious := status.LastTerminationState.Terminated != nil
-	c.Run = Run{Namespace: pod.Namespace, Pod: pod.Name, UID: pod.UID, Container: wish.Container, Restarts: status.RestartCount}
-	c.IsPrevious = wish.IsPrevious && hasPrevious
+	c.Run = Run{Namespace: pod.Namespace, Pod: pod.Name, UID: pod.UID, Container: request.Container, Restarts: status.RestartCount}
+	c.IsPrevious = request.IsPrevious && hasPrevious
 	c.HasStarted = status.State.Running != nil || exitlog.Last(&status) != nil
 	c.HasEnded = c.IsPrevious || status.State.Running == nil
 	if note := noteOn(pod, &status, c.IsPrevious); note != "" {

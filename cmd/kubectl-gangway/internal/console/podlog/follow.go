@@ -71,7 +71,7 @@ type Follower struct {
 type stream struct {
 	idle *time.Timer
 	// ready is closed once the stream has a first result to show: lines, an empty log, or an error.
-	answered chan struct{}
+	ready chan struct{}
 
 	mu    sync.Mutex
 	lines *lines
@@ -91,7 +91,7 @@ func (f *Follower) Read(ctx context.Context, c Choice) Tail {
 	}
 	s := f.streamOf(c.Run)
 	select {
-	case <-s.answered:
+	case <-s.ready:
 	case <-ctx.Done():
 	}
 	s.mu.Lock()
@@ -109,7 +109,7 @@ func (f *Follower) streamOf(run Run) *stream {
 		return s
 	}
 	ctx, cancel := context.WithCancel(f.ctx)
-	s := &stream{answered: make(chan struct{}), lines: &lines{}, err: ttlcache.ErrPending}
+	s := &stream{ready: make(chan struct{}), lines: &lines{}, err: ttlcache.ErrPending}
 	s.idle = time.AfterFunc(idleTime, func() {
 		f.mu.Lock()
 		defer f.mu.Unlock()
@@ -180,8 +180,8 @@ func (s *stream) show(next *lines, err error) {
 	}
 	s.err = err
 	select {
-	case <-s.answered:
+	case <-s.ready:
 	default:
-		close(s.answered)
+		close(s.ready)
 	}
 }

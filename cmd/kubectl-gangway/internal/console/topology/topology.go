@@ -158,12 +158,12 @@ func tally(squares []Square) (counts []Square) {
 }
 
 // fold merges the cards that look the same, and keeps the maxCards cards that need the most attention.
-func (p *Diagram) fold() {
+func (d *Diagram) fold() {
 	var folded []Card
 	index := map[string]int{}
-	for _, card := range p.Cards {
-		if len(p.Cards) <= maxOverview {
-			p.Overview = append(p.Overview, Square{Look: card.Look, Title: card.Name + ": " + string(card.State), Count: 1})
+	for _, card := range d.Cards {
+		if len(d.Cards) <= maxOverview {
+			d.Overview = append(d.Overview, Square{Look: card.Look, Title: card.Name + ": " + string(card.State), Count: 1})
 		}
 		appearance := fmt.Sprint(card.State, card.Revision)
 		for _, role := range card.Roles {
@@ -178,7 +178,7 @@ func (p *Diagram) fold() {
 	slices.SortStableFunc(folded, func(a, b Card) int { return cmp.Compare(b.Look, a.Look) })
 	shown := min(len(folded), maxCards)
 	for _, card := range folded[shown:] {
-		p.Omitted += card.Count
+		d.Omitted += card.Count
 	}
-	p.Cards = folded[:shown]
+	d.Cards = folded[:shown]
 }

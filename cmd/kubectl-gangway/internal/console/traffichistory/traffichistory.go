@@ -26,7 +26,7 @@ const (
 	// failurePause is how long measuring pauses after a measurement fails.
 	failurePause = 5 * time.Second
 	// idleTimeout is how long measuring continues after the last call to Read.
-	attention = 30 * time.Minute
+	idleTimeout = 30 * time.Minute
 )
 
 // Measure is a function that measures the traffic of all Gateways for the duration of window, starting now.
@@ -99,7 +99,7 @@ func (m *Meter) Run(ctx context.Context, measure Measure) {
 func (m *Meter) isPaused() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return time.Since(m.read) > attention || time.Since(m.failed) < failurePause
+	return time.Since(m.read) > idleTimeout || time.Since(m.failed) < failurePause
 }
 
 func (m *Meter) record(gateways []adminapi.Traffic, err error) {

@@ -45,7 +45,7 @@ func TestAnHourWithTenTabsKeepsFiveMinutes(t *testing.T) {
 		if n := len(m.Read().History); n < int(Span/interval) || calls.Load() != 1801 {
 			t.Errorf("%d samples of %d measurements", n, calls.Load())
 		}
-		time.Sleep(attention + interval)
+		time.Sleep(idleTimeout + interval)
 		before := calls.Load()
 		time.Sleep(time.Hour)
 		if n := calls.Load() - before; n > 0 {

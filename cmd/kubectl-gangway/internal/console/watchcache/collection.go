@@ -18,8 +18,8 @@ type collection struct {
 	scope scope
 	// listed is closed when the first list request has succeeded or failed. markListed closes it, and is safe to call
 	// repeatedly.
-	answered chan struct{}
-	answer   func()
+	listed     chan struct{}
+	markListed func()
 	// idle is the timer that stops the watch once it is no longer read. The Reader manages it.
 	idle *time.Timer
 
@@ -34,20 +34,20 @@ type collection struct {
 }
 
 func newCollection(s scope) *collection {
-	c := &collection{scope: s, answered: make(chan struct{})}
-	c.answer = sync.OnceFunc(func() { close(c.answered) })
+	c := &collection{scope: s, listed: make(chan struct{})}
+	c.markListed = sync.OnceFunc(func() { close(c.listed) })
 	return c
 }
 
 func (c *collection) await(ctx context.Context) error {
 	// If the first list has already finished, its result is used even if the caller's context has expired.
 	select {
-	case <-c.answered:
+	case <-c.listed:
 		return nil
 	default:
 	}
 	select {
-	case <-c.answered:
+	case <-c.listed:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -96,12 +96,12 @@ func (c *collection) interruption() error {
 // listFailed records the error of a list request. The cached objects are kept, unless the error means that the user can
 // no longer see them.
 func (c *collection) listFailed(err error) {
-	defer c.answer()
+	defer c.markListed()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case isRefusal(c.unreadable) && !isRefusal(err): // An outage does not lift an earlier rejection.
-	case c.objects == nil || isRefusal(err):
+	case isRejection(c.unreadable) && !isRejection(err): // An outage does not lift an earlier rejection.
+	case c.objects == nil || isRejection(err):
 		c.objects, c.sorted, c.unreadable, c.interrupted = nil, nil, err, nil
 	default:
 		c.interrupted = err
@@ -115,7 +115,7 @@ func (c *collection) setInterruption(err error) {
 }
 
 func (c *collection) Replace(items []any, version string) error {
-	defer c.answer()
+	defer c.markListed()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.objects, c.sorted, c.version, c.unreadable, c.interrupted = map[client.ObjectKey]client.Object{}, nil, version, nil, nil

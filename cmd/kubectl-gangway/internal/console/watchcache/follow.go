@@ -16,14 +16,14 @@ import (
 
 // rejectionPause is the delay before a rejected request is retried, in case the user has been granted the permission
 // since.
-const refusalPause = 15 * time.Second
+const rejectionPause = 15 * time.Second
 
 // reconnection is the back-off for restarting a watch. It is faster than the default of up to 30 seconds, because a
 // user is looking at stale data in the meantime.
 var reconnection = wait.Backoff{Duration: 250 * time.Millisecond, Factor: 2, Jitter: 0.5, Steps: 4, Cap: 2 * time.Second}
 
 // isRejection reports whether err means that the API server is working but does not serve these objects to this user.
-func isRefusal(err error) bool {
+func isRejection(err error) bool {
 	return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
 }
 
@@ -36,9 +36,9 @@ func (listThenWatch) IsWatchListSemanticsUnSupported() bool { return true }
 // follow keeps the collection up to date until ctx is canceled.
 func (c *collection) follow(ctx context.Context, from client.WithWatch) {
 	var notBefore time.Time
-	pauseIfRefused := func(err error) {
-		if isRefusal(err) {
-			notBefore = time.Now().Add(refusalPause)
+	pauseIfRejected := func(err error) {
+		if isRejection(err) {
+			notBefore = time.Now().Add(rejectionPause)
 		}
 	}
 	source := listThenWatch{&toolscache.ListWatch{
@@ -50,15 +50,15 @@ func (c *collection) follow(ctx context.Context, from client.WithWatch) {
 			list := c.scope.kind.newList()
 			err := from.List(ctx, list, c.scope.options(raw))
 			if err != nil {
-				pauseIfRefused(err)
+				pauseIfRejected(err)
 				c.listFailed(err)
 			}
 			return list, err
 		},
 		WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
 			w, err := from.Watch(ctx, c.scope.kind.newList(), c.scope.options(raw))
-			pauseIfRefused(err)
-			if !isRefusal(err) {
+			pauseIfRejected(err)
+			if !isRejection(err) {
 				c.setInterruption(err)
 			}
 			return w, err

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	pulseInterval = 2 * time.Second
-	pulseTimeout  = 5 * time.Second
+	heartbeatInterval = 2 * time.Second
+	heartbeatTimeout  = 5 * time.Second
 )
 
 // Outage describes a period during which the watches do not receive changes from the API server.
@@ -27,12 +27,12 @@ type Outage struct {
 type Heartbeat struct{ outage atomic.Pointer[Outage] }
 
 // Outage returns the ongoing outage, or nil if there is none.
-func (p *Heartbeat) Outage() *Outage { return p.outage.Load() }
+func (h *Heartbeat) Outage() *Outage { return h.outage.Load() }
 
 // Now returns the time that the watched data reflects: the start of an ongoing outage, or otherwise the current time.
 // If stale data were compared with a later time, a Lease would appear to have expired.
-func (p *Heartbeat) Now() time.Time {
-	if o := p.Outage(); o != nil {
+func (h *Heartbeat) Now() time.Time {
+	if o := h.Outage(); o != nil {
 		return o.Since
 	}
 	return time.Now()
@@ -40,10 +40,10 @@ func (p *Heartbeat) Now() time.Time {
 
 // Run calls ping periodically until ctx is canceled. It reports an outage for as long as ping fails, or interruption
 // returns an error on consecutive checks.
-func (p *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, interruption func() error) {
+func (h *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, interruption func() error) {
 	current, wasInterrupted := time.Now(), false
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
-		ctx, cancel := context.WithTimeout(ctx, pulseTimeout)
+		ctx, cancel := context.WithTimeout(ctx, heartbeatTimeout)
 		defer cancel()
 		err := ping(ctx)
 		if apierrors.IsForbidden(err) || apierrors.IsTooManyRequests(err) {
@@ -57,10 +57,10 @@ func (p *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, i
 		}
 		err = cmp.Or(err, interrupted)
 		if err != nil {
-			p.outage.Store(&Outage{Since: current, Cause: err})
+			h.outage.Store(&Outage{Since: current, Cause: err})
 			return
 		}
 		current = time.Now()
-		p.outage.Store(nil)
-	}, pulseInterval)
+		h.outage.Store(nil)
+	}, heartbeatInterval)
 }

@@ -17,13 +17,13 @@ func TestAWatchThatDoesNotResumeIsAnOutage(t *testing.T) {
 		c := newCollection(scope{})
 		go p.Run(t.Context(), func(context.Context) error { return nil }, c.interruption)
 		start := time.Now()
-		time.Sleep(pulseInterval / 2)
+		time.Sleep(heartbeatInterval / 2)
 		for i, step := range []struct {
 			err      error
 			isOutage bool
 		}{{io.EOF, false}, {io.EOF, true}, {nil, false}, {io.EOF, false}, {nil, false}} {
 			c.setInterruption(step.err)
-			time.Sleep(pulseInterval)
+			time.Sleep(heartbeatInterval)
 			if o := p.Outage(); (o != nil) != step.isOutage || o != nil && !o.Since.Equal(start) {
 				t.Errorf("step %d: the outage is %v", i, o)
 			}

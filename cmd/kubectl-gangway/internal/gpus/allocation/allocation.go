@@ -51,11 +51,11 @@ type Report struct {
 // WithoutUnusedShares returns the report without the pools of shared or partitioned GPUs that no workload holds or
 // waits for, and a sentence that names those pools. The pools are kept if the cluster has no others, or if the user
 // cannot see all holders.
-func (c Report) WithoutUnusedShares() (_ Report, sentence string) {
+func (r Report) WithoutUnusedShares() (_ Report, sentence string) {
 	var kept []Pool
 	var unused []string
-	for _, p := range c.Pools {
-		isWanted := p.Held > 0 || slices.ContainsFunc(c.Waiting, func(w Waiter) bool { return w.GPUs[p.Resource] > 0 })
+	for _, p := range r.Pools {
+		isWanted := p.Held > 0 || slices.ContainsFunc(r.Waiting, func(w Waiter) bool { return w.GPUs[p.Resource] > 0 })
 		if p.Part == "" || isWanted || p.Free == nil {
 			kept = append(kept, p)
 		} else {
@@ -63,10 +63,10 @@ func (c Report) WithoutUnusedShares() (_ Report, sentence string) {
 		}
 	}
 	if len(kept) == 0 || len(unused) == 0 {
-		return c, ""
+		return r, ""
 	}
-	c.Pools = kept
-	return c, "Not in use: " + words.Join(unused) + "."
+	r.Pools = kept
+	return r, "Not in use: " + words.Join(unused) + "."
 }
 
 // Pool describes all GPUs of one Type in the cluster.

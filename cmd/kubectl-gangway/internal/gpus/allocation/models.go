@@ -22,7 +22,7 @@ import (
 )
 
 // routeConditions returns, for each model, the conditions that Gangway's Gateway has set on the model's HTTPRoute.
-func reports(routes []gatewayv1.HTTPRoute) map[modelinfo.ID][]metav1.Condition {
+func routeConditions(routes []gatewayv1.HTTPRoute) map[modelinfo.ID][]metav1.Condition {
 	byModel := map[modelinfo.ID][]metav1.Condition{}
 	for i := range routes {
 		route := &routes[i]
@@ -38,7 +38,7 @@ func reports(routes []gatewayv1.HTTPRoute) map[modelinfo.ID][]metav1.Condition {
 
 func idleModels(in Input) map[modelinfo.ID]bool {
 	idle := map[modelinfo.ID]bool{}
-	for model, conditions := range reports(in.Routes) {
+	for model, conditions := range routeConditions(in.Routes) {
 		c := meta.FindStatusCondition(conditions, names.ConditionIdle)
 		idle[model] = c.Reason == swapstate.ReasonSpare || c.Status == metav1.ConditionTrue && c.Reason != workloadv1alpha1.ReasonWaitingForTurn
 	}
@@ -48,25 +48,25 @@ func idleModels(in Input) map[modelinfo.ID]bool {
 // waitersWithoutPods returns the models that need GPUs but have no pending Pods to show it, because they are waiting to
 // be swapped in or a quota rejects their Pods.
 func waitersWithoutPods(in Input) []Waiter {
-	waiters, reported := []Waiter{}, reports(in.Routes)
+	waiters, reported := []Waiter{}, routeConditions(in.Routes)
 	add := func(object client.Object) {
 		model := modelinfo.Of(object)
 		owner, conditions := model.ID, model.Conditions
-		asleep := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep)
-		awaitsTurn := asleep != nil && asleep.Reason == workloadv1alpha1.ReasonWaitingForTurn
-		refusal := slices.IndexFunc(conditions, func(c metav1.Condition) bool { return capacity.IsQuotaRefusal(c.Message) })
-		if !awaitsTurn && refusal < 0 {
+		scaledToZero := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep)
+		awaitsSwap := scaledToZero != nil && scaledToZero.Reason == workloadv1alpha1.ReasonWaitingForTurn
+		rejection := slices.IndexFunc(conditions, func(c metav1.Condition) bool { return capacity.IsQuotaRefusal(c.Message) })
+		if !awaitsSwap && rejection < 0 {
 			return
 		}
 		switch pods := podsWithGPUs(in.DRA, object); {
 		case len(pods) == 0:
-		case awaitsTurn:
+		case awaitsSwap:
 			waiters = append(waiters, newWaiter(in.DRA, owner, WaitingForTurn, pods, swapstate.Read(reported[owner]).WaitsSince))
 		default:
 			// If the model already has all of its replicas, the quota rejected the extra replica for a rollout or a
 			// drain.
 			missing := max(1, int(model.Replicas)-countPodsWithGPUs(in.DRA, in.Pods, owner)/len(pods))
-			waiters = append(waiters, refusedWaiter(in.DRA, owner, pods, missing, conditions[refusal].LastTransitionTime.Time))
+			waiters = append(waiters, quotaWaiter(in.DRA, owner, pods, missing, conditions[rejection].LastTransitionTime.Time))
 		}
 	}
 	for i := range in.ModelServings {
@@ -80,7 +80,7 @@ func waitersWithoutPods(in Input) []Waiter {
 
 // quotaWaiter returns the Waiter for a model whose replicas a quota rejects. pods are the Pods of one replica, and
 // replicas is the number of rejected replicas.
-func refusedWaiter(dra *capacity.DRA, owner modelinfo.ID, pods []*corev1.Pod, replicas int, since time.Time) Waiter {
+func quotaWaiter(dra *capacity.DRA, owner modelinfo.ID, pods []*corev1.Pod, replicas int, since time.Time) Waiter {
 	if owner.Kind == modelinfo.VLLMService {
 		return newWaiter(dra, owner, QuotaExceeded, slices.Repeat(pods, min(replicas, names.MaxPods)), since)
 	}

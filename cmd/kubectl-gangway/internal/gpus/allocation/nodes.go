@@ -72,7 +72,7 @@ func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 func holdersOf(dra *capacity.DRA, pods []*corev1.Pod, idle map[modelinfo.ID]bool) map[corev1.ResourceName][]Holder {
 	holders := map[corev1.ResourceName][]Holder{}
 	for _, pod := range pods {
-		if !namesGPU(pod) {
+		if !hasGPULimit(pod) {
 			continue
 		}
 		for resource, gpus := range capacity.Requests(pod) {
@@ -98,7 +98,7 @@ func newHolder(pod *corev1.Pod, gpus int64, idle map[modelinfo.ID]bool) Holder {
 
 // hasGPULimit reports whether any of a Pod's containers has a GPU limit. A container cannot request a GPU without a
 // limit, so this check avoids the costly summing of requests for most Pods in a cluster.
-func namesGPU(pod *corev1.Pod) bool {
+func hasGPULimit(pod *corev1.Pod) bool {
 	for _, containers := range [][]corev1.Container{pod.Spec.Containers, pod.Spec.InitContainers} {
 		for i := range containers {
 			for resource := range containers[i].Resources.Limits {

@@ -92,17 +92,17 @@ func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	case first.Lack != "":
 		return note(describe(view, first, atFirst, "its rollout first needs"), first), nil
 	}
-	return c.judgeSurge(view, first.HasRoom)
+	return c.analyzeSurge(view, first.HasRoom)
 }
 
 // analyzeSurge checks the rollout's surge when the nodes are not known to lack capacity. It rejects the change if a
 // quota is too small for the surge, and returns a note if the nodes' free capacity is unknown.
-func (c Change) judgeSurge(view capacity.View, hasRoom bool) (notes []string, refusal error) {
+func (c Change) analyzeSurge(view capacity.View, fits bool) (notes []string, refusal error) {
 	switch surge := c.Surge(); {
 	case c.QuotaForSurge != "":
 		cause := fmt.Sprintf("for its quota: in addition to the old Pods, its rollout needs %s; %s", view.Need(surge), c.QuotaForSurge)
 		return nil, c.refuse(cause, "to stop an old replica first", []string{"ask for a higher quota"})
-	case len(surge) > 0 && !hasRoom:
+	case len(surge) > 0 && !fits:
 		return []string{"in addition to the old Pods, the rollout needs " + view.Need(surge) + ", and the nodes' free capacity is unknown; " +
 			"if the rollout stalls, run the command again with --allow-downtime"}, nil
 	}
@@ -113,7 +113,7 @@ func (c Change) judgeSurge(view capacity.View, hasRoom bool) (notes []string, re
 // is known. It ignores Pods that will free their resources anyway, because they are terminating or can be swapped out.
 // It also ignores the nodes that serve has not selected, to avoid recommending GPUs that are too small.
 func (c Change) explainer(view capacity.View) func(footprint.Demand) capacity.Account {
-	view = view.Without(func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || c.givesWay(pod) })
+	view = view.Without(func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || c.yieldsGPUs(pod) })
 	if footprint.KnowsNodes(view) {
 		view.Cluster.Nodes = c.selected(view.Cluster.Nodes)
 	}
@@ -140,7 +140,7 @@ func (c Change) selected(nodes []capacity.Node) []capacity.Node {
 
 // yieldsGPUs reports whether a Pod would yield its GPUs to this model through model swapping. Both models must use
 // swapping, and be in the same namespace.
-func (c Change) givesWay(pod *corev1.Pod) bool {
+func (c Change) yieldsGPUs(pod *corev1.Pod) bool {
 	if pod.Namespace != c.Model.Namespace || !namespacecheck.UsesSwapping(c.Model) {
 		return false
 	}
@@ -172,10 +172,10 @@ func note(cause string, a capacity.Account) []string {
 	return []string{"the model must wait " + cause + "; you can " + capacity.Advice(a.Ways)}
 }
 
-func (c Change) refuse(cause, effect string, ways []string) error {
+func (c Change) refuse(cause, effect string, remedies []string) error {
 	if kueue.QueueOf(c.Model) != "" {
 		effect += " (if the Pods' resources or nodes change, a waiting Job can then take the model's quota)"
 	}
-	ways = slices.Insert(ways, 0, "add --allow-downtime "+effect)
-	return Refusal(fmt.Sprintf("ms/%s was not changed, because the update would wait %s; %s", c.Model.Name, cause, capacity.Advice(ways)))
+	remedies = slices.Insert(remedies, 0, "add --allow-downtime "+effect)
+	return Refusal(fmt.Sprintf("ms/%s was not changed, because the update would wait %s; %s", c.Model.Name, cause, capacity.Advice(remedies)))
 }

@@ -31,17 +31,17 @@ type FallbackEgress struct {
 
 // Transport returns a transport for a Hub that tries this machine's network settings first, and then the fallback
 // proxy. Requests must not have a body, so that they can be repeated.
-func (d FallbackEgress) Transport() http.RoundTripper {
+func (e FallbackEgress) Transport() http.RoundTripper {
 	own := http.DefaultTransport.(*http.Transport).Clone()
-	if pool, err := x509.SystemCertPool(); err == nil && pool.AppendCertsFromPEM(d.Authorities) {
+	if pool, err := x509.SystemCertPool(); err == nil && pool.AppendCertsFromPEM(e.Authorities) {
 		own.TLSClientConfig = &tls.Config{RootCAs: pool}
 	}
 	fromEnvironment := httpproxy.FromEnvironment().ProxyFunc()
 	own.Proxy = func(r *http.Request) (*url.URL, error) { return fromEnvironment(r.URL) }
-	if d.Proxy == "" {
+	if e.Proxy == "" {
 		return own
 	}
-	proxy, second := parseProxy(d.Proxy), own.Clone()
+	proxy, second := parseProxy(e.Proxy), own.Clone()
 	second.Proxy = http.ProxyURL(proxy)
 	own.DialContext = (&net.Dialer{Timeout: connectTimeout}).DialContext
 	return &fallbackTransport{first: own, second: second, proxy: proxy.Host}
@@ -80,17 +80,17 @@ type fallbackTransport struct {
 
 // RoundTrip sends the request over the first transport. If that fails, it sends this request and all later ones over
 // the second.
-func (w *fallbackTransport) RoundTrip(r *http.Request) (*http.Response, error) {
-	if !w.hasFailed.Load() {
-		response, err := w.first.RoundTrip(r)
+func (t *fallbackTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	if !t.hasFailed.Load() {
+		response, err := t.first.RoundTrip(r)
 		if err == nil || r.Context().Err() != nil {
 			return response, err
 		}
-		w.hasFailed.Store(true)
+		t.hasFailed.Store(true)
 	}
-	response, err := w.second.RoundTrip(r)
+	response, err := t.second.RoundTrip(r)
 	if err != nil {
-		return nil, fmt.Errorf("this machine cannot connect directly, and the proxy %s failed: %w", w.proxy, err)
+		return nil, fmt.Errorf("this machine cannot connect directly, and the proxy %s failed: %w", t.proxy, err)
 	}
 	return response, nil
 }

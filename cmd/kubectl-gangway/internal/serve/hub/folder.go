@@ -22,7 +22,7 @@ const maxFileBytes = 128 << 20
 var (
 	// lfsPointer matches the pointer file that a clone without Git LFS has in place of a large file. It captures the
 	// real file's size.
-	pointer = regexp.MustCompile(`(?s)^version https://git-lfs.*\nsize (\d+)`)
+	lfsPointer = regexp.MustCompile(`(?s)^version https://git-lfs.*\nsize (\d+)`)
 	// shard matches the name of one shard of the weights, such as model-00001-of-00004.safetensors. It captures what
 	// all shards have in common: the prefix, the shard count and the extension.
 	shard = regexp.MustCompile(`^(.+)-\d+-of-(\d+)(\.\w+)$`)
@@ -63,7 +63,7 @@ func (f folder) readSizes(r *Repository) error {
 		const maxPointerBytes = 1024
 		if info.Size() < maxPointerBytes {
 			text, _ := f.read(entry.Name()) // Ignore the error, because any file that matters is read again later.
-			if match := pointer.FindSubmatch(text); match != nil {
+			if match := lfsPointer.FindSubmatch(text); match != nil {
 				r.Files[entry.Name()], _ = strconv.ParseInt(string(match[1]), 10, 64)
 			}
 		}

@@ -103,10 +103,10 @@ type statusError struct {
 	code string
 }
 
-func (r statusError) Error() string { return fmt.Sprintf("it returned status %d", r.status) }
+func (e statusError) Error() string { return fmt.Sprintf("it returned status %d", e.status) }
 
-func (r statusError) isDenial() bool {
-	return r.status == http.StatusUnauthorized || r.status == http.StatusForbidden
+func (e statusError) isDenial() bool {
+	return e.status == http.StatusUnauthorized || e.status == http.StatusForbidden
 }
 
 // get requests a path, and returns the response body and the query string for the next page, if there is one. Its

@@ -89,8 +89,8 @@ func (h *Hub) Read(ctx context.Context, name Name) (*Repository, error) {
 	r := &Repository{Name: name, Files: map[string]int64{}}
 	for _, read := range []func(context.Context, *Repository) error{h.readInfo, h.readSizes, h.readConfig, h.readTemplate} {
 		err := read(ctx, r)
-		refused, _ := errors.AsType[statusError](err)
-		if refused.isDenial() && r.Commit != "" && h.Credentials() == nil {
+		rejection, _ := errors.AsType[statusError](err)
+		if rejection.isDenial() && r.Commit != "" && h.Credentials() == nil {
 			r.NeedsToken, r.IsLocked = true, true
 		} else if err != nil {
 			return nil, h.explain(r, err)
@@ -124,7 +124,7 @@ func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
 	query := ""
 	for range maxPages {
 		page, next, err := h.getJSON(ctx, "/api/models/"+r.Model+"/tree/"+r.Commit, query)
-		if refused, _ := errors.AsType[statusError](err); refused.status == http.StatusNotFound && len(r.Files) > 0 {
+		if rejection, _ := errors.AsType[statusError](err); rejection.status == http.StatusNotFound && len(r.Files) > 0 {
 			return nil // The sizes are optional, because the summary also has the parameter count.
 		}
 		if err != nil {
@@ -151,7 +151,7 @@ func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 			// whether the download needs it.
 			anonymous := &Hub{Timeout: h.Timeout, Transport: h.Transport, endpoint: h.endpoint}
 			r.Config, _, err = anonymous.getJSON(ctx, r.pathOf(file), "")
-			if refused, _ := errors.AsType[statusError](err); !refused.isDenial() {
+			if rejection, _ := errors.AsType[statusError](err); !rejection.isDenial() {
 				return inFile(file, err)
 			}
 			r.NeedsToken = true
@@ -212,23 +212,23 @@ var ErrNoModel = errors.New("no model")
 
 // explain turns an error from reading r into a message for the user that suggests a fix.
 func (h *Hub) explain(r *Repository, err error) error {
-	refused, _ := errors.AsType[statusError](err)
+	rejection, _ := errors.AsType[statusError](err)
 	isFound, what := r.Commit != "", r.Model
 	failed, isOfFile := errors.AsType[fileError](err)
 	if isOfFile {
 		what = failed.file + " of " + r.Model
 	}
 	switch {
-	case refused.code == "RevisionNotFound":
+	case rejection.code == "RevisionNotFound":
 		return fmt.Errorf("%s has no branch, tag or commit %+.100q: correct the revision, or omit it", r.Model, r.revision())
-	case refused.isDenial() && isFound:
+	case rejection.isDenial() && isFound:
 		return fmt.Errorf("your token does not have access to %s: accept the model's terms at %s/%s, and set HF_TOKEN to a token for that account",
 			what, h.Endpoint(), r.Model)
-	case refused.status == http.StatusUnauthorized && h.Credentials() != nil:
+	case rejection.status == http.StatusUnauthorized && h.Credentials() != nil:
 		return fmt.Errorf("%s does not accept your credentials: correct HF_TOKEN or the password in HF_ENDPOINT, or remove them", h.Endpoint())
-	case refused.isDenial(), refused.status == http.StatusNotFound && !isFound:
+	case rejection.isDenial(), rejection.status == http.StatusNotFound && !isFound:
 		return fmt.Errorf("%s has %w %s that you can access: correct the name, or set HF_TOKEN if the model is private", h.Endpoint(), ErrNoModel, r.Model)
-	case refused.status == http.StatusTooManyRequests:
+	case rejection.status == http.StatusTooManyRequests:
 		return fmt.Errorf("%s is rate limiting your requests: try again in a few minutes, or set HF_TOKEN", h.Endpoint())
 	case isOfFile && errors.Is(err, errNotJSON):
 		return fmt.Errorf("%s is not valid JSON at %s: use another revision, or ask the model's authors to correct the file", what, h.Endpoint())

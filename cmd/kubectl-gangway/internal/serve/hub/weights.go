@@ -9,7 +9,7 @@ import (
 // weightFormats classifies the files in a repository's root directory by weight format, because a repository can hold
 // several copies of its weights in different formats. A file belongs to the first format that it matches. Of the
 // formats that are present, the one with the lowest rank determines the size of the weights.
-var copies = []struct {
+var weightFormats = []struct {
 	files *regexp.Regexp
 	rank  int
 }{
@@ -22,11 +22,11 @@ var copies = []struct {
 
 // formatOf returns the rank of a file's entry in weightFormats. hasWeights is false if the file does not hold weights
 // of a complete model.
-func copyOf(file string) (rank int, hasWeights bool) {
+func formatOf(file string) (rank int, hasWeights bool) {
 	if strings.Contains(file, "/") || strings.HasPrefix(file, "adapter_model.") {
 		return 0, false
 	}
-	for _, c := range copies {
+	for _, c := range weightFormats {
 		if c.files.MatchString(file) {
 			return c.rank, true
 		}
@@ -37,9 +37,9 @@ func copyOf(file string) (rank int, hasWeights bool) {
 // WeightBytes returns the size of one copy of the weights. It is 0 if there are no weights, or if the Hub does not
 // report file sizes.
 func (r *Repository) WeightBytes() float64 {
-	sizes := make([]float64, len(copies))
+	sizes := make([]float64, len(weightFormats))
 	for file, size := range r.Files {
-		if rank, hasWeights := copyOf(file); hasWeights {
+		if rank, hasWeights := formatOf(file); hasWeights {
 			sizes[rank] += float64(max(size, 0))
 		}
 	}
@@ -49,7 +49,7 @@ func (r *Repository) WeightBytes() float64 {
 // IsAdapter reports whether the repository contains a LoRA adapter without the weights of a complete model.
 func (r *Repository) IsAdapter() bool {
 	for file := range r.Files {
-		if _, hasWeights := copyOf(file); hasWeights {
+		if _, hasWeights := formatOf(file); hasWeights {
 			return false
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // accessPolicy returns a TokenPolicy that requires an API key or token on the Gateway, on the listener named section,
 // or on the named model's route. It returns nil if there is none. The policy's status does not matter, because Gangway
 // closes the routes if it cannot enforce such a policy.
-func (c Cluster) guard(g *Gateway, section, name string) *gangwayv1alpha1.TokenPolicy {
+func (c Cluster) accessPolicy(g *Gateway, section, name string) *gangwayv1alpha1.TokenPolicy {
 	if !g.IsGangways() {
 		return nil
 	}

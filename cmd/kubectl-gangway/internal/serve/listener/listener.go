@@ -63,8 +63,8 @@ type Choice struct {
 
 // Choose returns the Gateway, listener and hostname for the named model. It returns an error if the model might be
 // reachable from outside the cluster without authentication, unless the options allow that.
-func Choose(c Cluster, name string, wish Options) (Choice, error) {
-	choices, err := c.candidates(name, wish)
+func Choose(c Cluster, name string, desired Options) (Choice, error) {
+	choices, err := c.candidates(name, desired)
 	if err != nil {
 		return Choice{}, err
 	}
@@ -73,7 +73,7 @@ func Choose(c Cluster, name string, wish Options) (Choice, error) {
 		return Choice{}, err
 	}
 	best := slices.MaxFunc(choices, func(a, b Choice) int { return cmp.Compare(a.rank(), b.rank()) })
-	if exposure := best.Gateway.exposure(); best.AccessPolicy == nil && exposure != "" && !wish.AllowUnauthenticated {
+	if exposure := best.Gateway.exposure(); best.AccessPolicy == nil && exposure != "" && !desired.AllowUnauthenticated {
 		return Choice{}, fmt.Errorf("anyone who can reach Gateway %s could use the model, because %s, and %s: require API keys, or add --allow-unauthenticated",
 			best.Gateway.key(), exposure, best.lackOfKeys())
 	}
@@ -94,40 +94,40 @@ func (c Choice) rank() (rank int) {
 
 // candidates returns a Choice for each listener that matches the options and would accept the model's route. It returns
 // an error if there is none.
-func (c Cluster) candidates(name string, wish Options) (choices []Choice, _ error) {
+func (c Cluster) candidates(name string, desired Options) (choices []Choice, _ error) {
 	var existing []string
-	var refusal string
+	var rejection string
 	for i := range c.Gateways {
 		g := &c.Gateways[i]
 		existing = append(existing, g.key())
-		if wish.Gateway != "" && wish.Gateway != g.Name && wish.Gateway != g.key() {
+		if desired.Gateway != "" && desired.Gateway != g.Name && desired.Gateway != g.key() {
 			continue
 		}
-		sections := []string{wish.Listener}
-		if wish.Listener == "" {
+		sections := []string{desired.Listener}
+		if desired.Listener == "" {
 			sections = sectionsOf(g)
 		}
 		for _, section := range sections {
 			ref := route.Ref{Namespace: g.Namespace, Name: g.Name, SectionName: section}
-			ref.Host = cmp.Or(wish.Host, c.host(g, ref, name))
+			ref.Host = cmp.Or(desired.Host, c.host(g, ref, name))
 			resolved := route.Resolve(ref, g.Gateway, c.Namespace, c.NamespaceLabels)
 			if resolved.Reason != route.Resolved {
-				refusal = cmp.Or(refusal, resolved.Message)
+				rejection = cmp.Or(rejection, resolved.Message)
 				continue
 			}
 			isInUse := slices.ContainsFunc(c.Models, func(m route.Input) bool { return *m.Ref == ref })
-			choices = append(choices, Choice{g, resolved.Listener, ref.Host, isInUse, c.guard(g, section, name)})
+			choices = append(choices, Choice{g, resolved.Listener, ref.Host, isInUse, c.accessPolicy(g, section, name)})
 		}
 	}
 	switch {
 	case len(choices) > 0:
 		return choices, nil
-	case refusal != "":
-		return nil, fmt.Errorf("%s; change the Gateway, or set --gateway, --listener and --host", refusal)
+	case rejection != "":
+		return nil, fmt.Errorf("%s; change the Gateway, or set --gateway, --listener and --host", rejection)
 	case len(existing) > 0:
-		return nil, fmt.Errorf("there is no Gateway %q that you can read; %s", wish.Gateway, cli.Suggest(wish.Gateway, existing))
-	case wish.Gateway != "":
-		return nil, fmt.Errorf("there is no Gateway %q that you can read: check its namespace and name, or ask an administrator for permission to read it", wish.Gateway)
+		return nil, fmt.Errorf("there is no Gateway %q that you can read; %s", desired.Gateway, cli.Suggest(desired.Gateway, existing))
+	case desired.Gateway != "":
+		return nil, fmt.Errorf("there is no Gateway %q that you can read: check its namespace and name, or ask an administrator for permission to read it", desired.Gateway)
 	}
 	return nil, errors.New("there is no Gateway that you can read: create one as described in Gangway's quick start, or specify one with --gateway=NAMESPACE/NAME")
 }

@@ -25,14 +25,14 @@ const (
 // flags. When the user serves an adapter, its base model is not included, so that the base model and its other adapters
 // can be served on the same host.
 func (c *Choices) RoutedNames() []string {
-	adapters, _ := c.written.Adapters()
+	adapters, _ := c.userFlags.Adapters()
 	return slices.Concat([]string{c.ServedName}, slices.DeleteFunc(adapters, func(name string) bool { return name == c.ServedName }))
 }
 
 // chooseAdapters checks the LoRA adapters against the model, and adds the engine flags that they need. It handles both
 // an adapter that the user has named as the model, and adapters in the engine's flags.
 func (c *Choices) chooseAdapters() error {
-	ownRank, _ := strconv.Atoi(c.writtenValue(rankFlag))
+	ownRank, _ := strconv.Atoi(c.userFlagValue(rankFlag))
 	rank := 0
 	for _, a := range c.Model.Adapters {
 		if ownRank > 0 && ownRank < a.Rank {
@@ -69,7 +69,7 @@ func (c *Choices) compareAdapter(a *model.Adapter) error {
 			a.Model, base, difference.Name, difference.Other, m.Model, difference.Own)
 		fix := fmt.Sprintf("serve it with %s, or use an adapter for %s", base, m.Model)
 		if m.Shape.Hidden > 0 && a.BaseShape.Hidden > m.Shape.Hidden && c.isVLLM() {
-			return c.refuse(problem, fix)
+			return c.rejectOrNote(problem, fix)
 		}
 		c.note("%s, so the adapter will fail to load or give wrong responses; %s", problem, fix)
 	case base != "" && m.Adapter == nil && !c.Source.IsOwn() && !m.IsVersionOf(base):
@@ -80,7 +80,7 @@ func (c *Choices) compareAdapter(a *model.Adapter) error {
 
 // hasAdapters reports whether the engine will load LoRA adapters.
 func (c *Choices) hasAdapters() bool {
-	return c.Model.Adapter != nil || len(c.RoutedNames()) > 1 || c.written.Has(engine.EnableAdaptersFlag)
+	return c.Model.Adapter != nil || len(c.RoutedNames()) > 1 || c.userFlags.Has(engine.EnableAdaptersFlag)
 }
 
 // serveAdapter adds the engine flags that serve a, the adapter that the user has named as the model. It returns an
@@ -89,9 +89,9 @@ func (c *Choices) serveAdapter(a *model.Adapter) error {
 	switch {
 	case !c.isVLLM():
 		return fmt.Errorf("%s is a LoRA adapter, and SGLang would serve the base model under the adapter's name: remove --engine", a.Model)
-	case c.written.Has(adapterFlag):
+	case c.userFlags.Has(adapterFlag):
 		return fmt.Errorf("%s would replace the adapter %s: serve %s, and list all adapters in that flag", adapterFlag, a.Model, c.Model.Model)
-	case c.written.Has(engine.ServedNameFlag):
+	case c.userFlags.Has(engine.ServedNameFlag):
 		return errors.New("the engine's --served-model-name would rename the base model: to name the adapter, use --served-name before --")
 	case c.ServedName == c.Model.Model || strings.ContainsAny(c.ServedName, "=,{$"):
 		return fmt.Errorf("--served-name=%+.100q is not a valid adapter name: use a name that differs from the base model's and contains none of =,{$", c.ServedName)
@@ -106,7 +106,7 @@ func (c *Choices) serveAdapter(a *model.Adapter) error {
 // addAdapterEmbeddings adds vLLM's flag for adapters that modify the model's first or last layer, if there is such an
 // adapter. Without the flag, vLLM silently ignores these modifications.
 func (c *Choices) addAdapterEmbeddings() {
-	if slices.ContainsFunc(c.Model.Adapters, func(a *model.Adapter) bool { return a.ChangesEmbeddings }) && c.runsKnownCode() {
+	if slices.ContainsFunc(c.Model.Adapters, func(a *model.Adapter) bool { return a.ChangesEmbeddings }) && c.runsPinnedVLLM() {
 		c.add("An adapter also modifies the first or last layer.", "--enable-lora-embedding-modules")
 	}
 }
@@ -115,14 +115,14 @@ func (c *Choices) addAdapterTemplate(a *model.Adapter) {
 	if a.HasTemplate() {
 		c.add("The adapter was trained with this chat template.", "--chat-template="+path.Join(initcontainer.AdditionalFolder(a.Model, a.Commit), hub.TemplateFile))
 	}
-	if a.HasTemplate() && c.Model.HasMistralTokenizer && !c.written.Has("--tokenizer-mode") {
+	if a.HasTemplate() && c.Model.HasMistralTokenizer && !c.userFlags.Has("--tokenizer-mode") {
 		c.note("Mistral's tokenizer does not accept a chat template; " +
 			"if the adapter was trained with a different template than its base model, end the command with: -- --tokenizer-mode=hf")
 	}
 }
 
 func (c *Choices) noteLackOfAdapters() {
-	if c.Model.Shape.Support.LacksAdapters && c.runsKnownCode() {
+	if c.Model.Shape.Support.LacksAdapters && c.runsPinnedVLLM() {
 		c.note("the model will probably not start: vLLM %s does not support adapters for the architecture %s; "+
 			"merge the adapter into its base model, and serve the result",
 			model.VLLMVersion(), c.Model.Architecture)

@@ -33,7 +33,7 @@ func (c *Choices) downloadsOfEngine() []string {
 	if !c.Source.IsOwn() {
 		return sets.List(sets.New(c.Model.NotOnHub...))
 	}
-	names := sets.New(engine.OtherRepositories(c.written.Arguments())...) // These include the repositories that serve could not read.
+	names := sets.New(engine.OtherRepositories(c.userFlags.Arguments())...) // These include the repositories that serve could not read.
 	for _, a := range c.Model.Additional {
 		names.Insert(a.Model)
 	}
@@ -42,7 +42,7 @@ func (c *Choices) downloadsOfEngine() []string {
 
 func (c *Choices) namesModelTwice() bool {
 	isModel := func(name string) bool { return strings.EqualFold(name, c.Model.Model) }
-	return !c.Source.IsOwn() && slices.ContainsFunc(engine.OtherRepositories(c.written.Arguments()), isModel)
+	return !c.Source.IsOwn() && slices.ContainsFunc(engine.OtherRepositories(c.userFlags.Arguments()), isModel)
 }
 
 // provideAdditional lets the engine download the repositories in the user's flags that Gangway does not download for
@@ -59,7 +59,7 @@ func (c *Choices) provideAdditional() {
 			c.note("the engine downloads %s at every startup, without a token, so it needs the Hugging Face Hub even after a crash; "+
 				"put a gated repository on a volume, and specify its path", words.Join(downloads))
 		}
-	case len(downloads) == 0 && c.Model.Draft != nil && c.written.Has("--download-dir"):
+	case len(downloads) == 0 && c.Model.Draft != nil && c.userFlags.Has("--download-dir"):
 		c.note("the model will probably not start: --download-dir hides the downloaded draft model from the engine; remove the flag")
 	}
 }

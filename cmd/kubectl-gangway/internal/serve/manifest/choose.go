@@ -70,9 +70,9 @@ type Options struct {
 }
 
 // EngineFlags parses EngineArgs as the engine would when it serves m.
-func (w *Options) EngineFlags(m *model.Model) *engine.Server {
+func (o *Options) EngineFlags(m *model.Model) *engine.Server {
 	return engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
-		Name: w.Engine, Command: []string{w.Engine, "serve", m.Model}, Args: w.EngineArgs,
+		Name: o.Engine, Command: []string{o.Engine, "serve", m.Model}, Args: o.EngineArgs,
 	}}})
 }
 
@@ -152,15 +152,15 @@ type Choices struct {
 	// state per request. It is 0 if no such limit is needed.
 	sequences int
 	// userFlags holds the parsed EngineArgs, which are the engine flags that the user has written.
-	written *engine.Server
+	userFlags *engine.Server
 	// terms are the node selector terms for the nodes that Layout uses.
 	terms []gpulabels.Term
 }
 
 // Choose picks all settings for serving m in the cluster, or returns an error that explains why the model cannot be
 // served.
-func Choose(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
-	c, err := chooseHardware(m, cluster, wish)
+func Choose(m *model.Model, cluster Cluster, desired Options) (*Choices, error) {
+	c, err := chooseHardware(m, cluster, desired)
 	if err != nil {
 		return nil, err
 	}
@@ -172,16 +172,16 @@ func Choose(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
 
 // chooseHardware makes the first part of the choices, up to and including the model's size and nodes. Choices.complete
 // makes the rest.
-func chooseHardware(m *model.Model, cluster Cluster, wish Options) (*Choices, error) {
-	c := &Choices{Options: wish, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, wish)}
+func chooseHardware(m *model.Model, cluster Cluster, desired Options) (*Choices, error) {
+	c := &Choices{Options: desired, Model: m, Namespace: cluster.Namespace, allowsHost: allowsHost(cluster, desired)}
 	c.Env = slices.Clone(c.Env)
 	if c.Endpoint != "" {
 		c.setEnv("HF_ENDPOINT", c.Endpoint, "Also used to download the weights.")
 	}
-	c.written = c.EngineFlags(m)
+	c.userFlags = c.EngineFlags(m)
 	c.countAdditionalFiles()
 	c.Name = c.resourceName()
-	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, c.defaultName())
+	c.ServedName = cmp.Or(c.userFlagValue(engine.ServedNameFlag), c.ServedName, c.defaultName())
 	c.existing = cluster.modelServing(c.Name)
 	if err := c.chooseQueue(cluster); err != nil {
 		return nil, err
@@ -193,7 +193,7 @@ func chooseHardware(m *model.Model, cluster Cluster, wish Options) (*Choices, er
 	// it when the cluster adds the other mechanism.
 	c.Hardware.Devices, c.Hardware.Mechanism = cluster.Devices, cmp.Or(c.Hardware.Mechanism, c.existingMechanism())
 	if err := c.chooseSize(cluster); err != nil {
-		return nil, c.suggestOtherMechanism(err, m, cluster, wish)
+		return nil, c.suggestOtherMechanism(err, m, cluster, desired)
 	}
 	return c, nil
 }
@@ -244,8 +244,8 @@ func (c *Choices) note(format string, args ...any) {
 
 func (c *Choices) isVLLM() bool { return c.Engine == engine.VLLM.Name }
 
-func (c *Choices) writtenValue(flag string) string {
-	value, _ := c.written.Value(flag)
+func (c *Choices) userFlagValue(flag string) string {
+	value, _ := c.userFlags.Value(flag)
 	return value
 }
 

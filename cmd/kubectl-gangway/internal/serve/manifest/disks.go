@@ -32,23 +32,23 @@ func (c *Choices) exceedsEphemeralStorage(s candidateNode) bool {
 }
 
 func (c *Choices) smallDisk(s candidateNode) string {
-	room, image := images.DiskCapacity(s.Node), float64(s.image.DiskBytes)
+	diskSpace, image := images.DiskCapacity(s.Node), float64(s.image.DiskBytes)
 	needed := c.bytesOnDisk(s.image.DiskBytes)
-	way := "store the weights on a volume with --claim=NAME, or use nodes with a larger disk; if the nodes have a second disk, point --host-path to it"
+	remedy := "store the weights on a volume with --claim=NAME, or use nodes with a larger disk; if the nodes have a second disk, point --host-path to it"
 	if c.Source.IsOwn() {
-		way = "serve the weights from a bucket or a claim, or use nodes with a larger disk"
+		remedy = "serve the weights from a bucket or a claim, or use nodes with a larger disk"
 	}
 	switch {
-	case room == 0:
-	case room < image:
+	case diskSpace == 0:
+	case diskSpace < image:
 		return fmt.Sprintf("the model will probably not start: the image needs about %s, but the disk of node %s has space for only %s; "+
 			"use nodes with %s of free disk space",
-			sizing.Size(image), s.Name, sizing.Size(room), sizing.Size(needed))
+			sizing.Size(image), s.Name, sizing.Size(diskSpace), sizing.Size(needed))
 	case c.exceedsEphemeralStorage(s):
 		return fmt.Sprintf("the Pods will stay Pending because the weights need %s, but node %s has only %s of ephemeral storage; %s",
-			sizing.Size(c.Model.FileBytes), s.Name, sizing.Size(s.Status.Allocatable.StorageEphemeral().AsApproximateFloat64()), way)
-	case room < needed:
-		return "the model will probably not start: " + c.describeDisk(s) + "; " + way
+			sizing.Size(c.Model.FileBytes), s.Name, sizing.Size(s.Status.Allocatable.StorageEphemeral().AsApproximateFloat64()), remedy)
+	case diskSpace < needed:
+		return "the model will probably not start: " + c.describeDisk(s) + "; " + remedy
 	}
 	return ""
 }
@@ -58,19 +58,19 @@ func (c *Choices) readOnlyFolder(s candidateNode) string {
 	if c.HostPath == "" || system.CanKeep(c.HostPath) {
 		return ""
 	}
-	way := "--host-path=" + nodedistro.Folder(s.Node)
+	remedy := "--host-path=" + nodedistro.Folder(s.Node)
 	if c.overfillsDisk(s) && !c.Layout.Pool.IsAssumed {
-		way = "--claim=NAME instead, because the disk is also too small for the weights"
+		remedy = "--claim=NAME instead, because the disk is also too small for the weights"
 	}
 	return fmt.Sprintf("the model will probably not start: the nodes run %s, which has a read-only root file system, so %s is not writable; use %s",
-		system.Name, c.HostPath, way)
+		system.Name, c.HostPath, remedy)
 }
 
 // placeCompiledCode moves the engine's compilation caches to the Pod's scratch volume if a node mounts --host-path with
 // noexec, because the engine could not load compiled code from there.
 func (c *Choices) placeCompiledCode(nodes []corev1.Node) {
 	forbidsCode := func(s candidateNode) bool { return !nodedistro.Of(s.Node).CanExecute(c.HostPath) }
-	if c.HostPath == "" || !slices.ContainsFunc(c.sites(nodes), forbidsCode) {
+	if c.HostPath == "" || !slices.ContainsFunc(c.candidateNodes(nodes), forbidsCode) {
 		return
 	}
 	for _, v := range weightsmount.CachesIn(weightsmount.ScratchPath) {
@@ -97,8 +97,8 @@ func (c *Choices) smallFolder(s candidateNode) string {
 
 // overfillsDisk reports whether the image and the weights together are known to be too large for a node's disk.
 func (c *Choices) overfillsDisk(s candidateNode) bool {
-	room := images.DiskCapacity(s.Node)
-	return room > 0 && room < float64(s.image.DiskBytes)+c.Model.FileBytes
+	diskSpace := images.DiskCapacity(s.Node)
+	return diskSpace > 0 && diskSpace < float64(s.image.DiskBytes)+c.Model.FileBytes
 }
 
 func (c *Choices) describeDisk(s candidateNode) string {

@@ -58,21 +58,21 @@ func (c *Choices) existingMechanism() sizing.Mechanism {
 
 // suggestOtherMechanism replaces a sizing error with advice if an existing model would fit after a switch
 // between the device plugin and DRA.
-func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Cluster, wish Options) error {
+func (c *Choices) suggestOtherMechanism(err error, m *model.Model, cluster Cluster, desired Options) error {
 	current := c.existingMechanism()
-	if current == "" || wish.Hardware.Mechanism != "" {
+	if current == "" || desired.Hardware.Mechanism != "" {
 		return err
 	}
 	flag := "--dra"
-	wish.Hardware.Mechanism = sizing.DRA
+	desired.Hardware.Mechanism = sizing.DRA
 	if current == sizing.DRA {
-		wish.Hardware.Mechanism, flag = sizing.DevicePlugin, "--dra=false"
+		desired.Hardware.Mechanism, flag = sizing.DevicePlugin, "--dra=false"
 	}
-	if other, otherErr := Choose(m, cluster, wish); otherErr != nil || other.Layout.Pool.IsAssumed {
+	if other, otherErr := Choose(m, cluster, desired); otherErr != nil || other.Layout.Pool.IsAssumed {
 		return err
 	}
 	return fmt.Errorf("ms/%s gets its GPUs through %s, but the GPUs for this command are available only through %s: add %s and --overwrite to move the model",
-		c.Name, current, wish.Hardware.Mechanism, flag)
+		c.Name, current, desired.Hardware.Mechanism, flag)
 }
 
 // pluginProblem describes the first node whose device plugin reports unhealthy GPUs, with a fix, or returns "". The kubelet counts

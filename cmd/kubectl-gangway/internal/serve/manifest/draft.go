@@ -17,8 +17,8 @@ func (c *Choices) compareDraft(flags engine.Draft) error {
 		return nil
 	}
 	if difference, differs := m.Shape.DifferenceTo(d.Shape); differs && d.Method == engine.MethodMTP && d.Shape.MTPLayers > 0 {
-		c.doubt(fmt.Sprintf("the engine loads only the MTP layers of the draft model %s, whose %s does not match %s", d.Model, difference.Name, m.Model),
-			"remove the draft model, and set "+c.written.Engine.DraftMethodArgument(engine.MethodMTP))
+		c.noteLikelyFailure(fmt.Sprintf("the engine loads only the MTP layers of the draft model %s, whose %s does not match %s", d.Model, difference.Name, m.Model),
+			"remove the draft model, and set "+c.userFlags.Engine.DraftMethodArgument(engine.MethodMTP))
 		return nil
 	}
 	if err := c.compareDraftMethod(flags); err != nil {
@@ -52,17 +52,17 @@ func (c *Choices) compareDraftMethod(flags engine.Draft) error {
 	if d.Method == "" || flags.Method == "" || d.Method == flags.Method || !c.isVLLM() && isEAGLE(d.Method) && isEAGLE(flags.Method) {
 		return nil
 	}
-	fix := "set " + c.written.Engine.DraftMethodArgument(d.Method)
+	fix := "set " + c.userFlags.Engine.DraftMethodArgument(d.Method)
 	if flags.MethodName == "" {
-		c.doubt(fmt.Sprintf("vLLM infers the method %s from the name %s, but that is a draft model for %s", flags.Method, d.Model, d.Method), fix)
+		c.noteLikelyFailure(fmt.Sprintf("vLLM infers the method %s from the name %s, but that is a draft model for %s", flags.Method, d.Model, d.Method), fix)
 		return nil
 	}
 	problem := fmt.Sprintf("%s is a draft model for the method %s, and not for %s", d.Model, d.Method, flags.MethodName)
 	// vLLM validates the method only for some architectures. An EAGLE-3 head fails on its input size instead.
 	if c.isVLLM() && (d.Method == engine.MethodEAGLE3 || d.Method == engine.MethodDFlash || d.Method == engine.MethodDSpark) {
-		return c.refuse(problem, fix)
+		return c.rejectOrNote(problem, fix)
 	}
-	c.doubt(problem, fix)
+	c.noteLikelyFailure(problem, fix)
 	return nil
 }
 
@@ -81,7 +81,7 @@ func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
 	case method == "":
 	case method == engine.MethodDraftModel:
 		if hasOtherVocabulary {
-			return c.refuse(vocabularies, "use a draft model with the same vocab_size, or an EAGLE-3 draft model that was trained for "+m.Model)
+			return c.rejectOrNote(vocabularies, "use a draft model with the same vocab_size, or an EAGLE-3 draft model that was trained for "+m.Model)
 		}
 	case differs(d.Target.Hidden, m.Shape.Hidden):
 		problem = fmt.Sprintf("the draft model %s expects a hidden size of %d, but %s has %d", d.Model, d.Target.Hidden, m.Model, m.Shape.Hidden)
@@ -94,9 +94,9 @@ func (c *Choices) compareDraftSizes(method engine.DraftMethod) error {
 	switch {
 	case problem == "":
 	case isCertain:
-		return c.refuse(problem, fix)
+		return c.rejectOrNote(problem, fix)
 	default:
-		c.doubt(problem, fix)
+		c.noteLikelyFailure(problem, fix)
 	}
 	return nil
 }
@@ -107,7 +107,7 @@ func (c *Choices) noteDraftFormat(method engine.DraftMethod) {
 	d := c.Model.Draft
 	isHead := method == engine.MethodEAGLE || method == engine.MethodEAGLE3
 	if isHead && d.IsOfSpeculators || isHead && d.Architecture == "LlamaForCausalLM" {
-		c.doubt(fmt.Sprintf("SGLang does not recognize %s as an EAGLE draft model in this format", d.Model),
+		c.noteLikelyFailure(fmt.Sprintf("SGLang does not recognize %s as an EAGLE draft model in this format", d.Model),
 			"use a version for SGLang, whose architecture is LlamaForCausalLMEagle3 or similar, or omit --engine")
 	}
 }
@@ -123,7 +123,7 @@ func (c *Choices) extendDraftContext() error {
 	}
 	c.setEnv(longerContextVariable, "1", fmt.Sprintf("The draft model states a context window of only %d tokens.", d.Shape.SGLangContext))
 	if isOn, err := strconv.ParseBool(strings.ToLower(c.envValue(longerContextVariable))); err == nil && !isOn && served > 0 {
-		return c.refuse(fmt.Sprintf("the draft model %s has a context window of %d tokens, but the model has %d", d.Model, d.Shape.SGLangContext, served),
+		return c.rejectOrNote(fmt.Sprintf("the draft model %s has a context window of %d tokens, but the model has %d", d.Model, d.Shape.SGLangContext, served),
 			fmt.Sprintf("remove --env=%s, or add --context-length=%d", longerContextVariable, d.Shape.SGLangContext))
 	}
 	return nil

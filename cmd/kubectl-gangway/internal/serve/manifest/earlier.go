@@ -43,9 +43,9 @@ type Existing struct {
 
 // FindExisting returns the existing model that the manifest would replace. found is true only if that model has the
 // single role that serve generates, and the command does not use --cpu.
-func FindExisting(m *model.Model, cluster Cluster, wish Options) (_ Existing, found bool) {
-	ms := cluster.modelServing((&Choices{Options: wish, Model: m}).resourceName())
-	return Existing{ModelServing: ms}, ms != nil && !wish.CPU && len(ms.Spec.Template.Roles) == 1
+func FindExisting(m *model.Model, cluster Cluster, desired Options) (_ Existing, found bool) {
+	ms := cluster.modelServing((&Choices{Options: desired, Model: m}).resourceName())
+	return Existing{ModelServing: ms}, ms != nil && !desired.CPU && len(ms.Spec.Template.Roles) == 1
 }
 
 func (e Existing) pod() *corev1.PodSpec { return &e.Spec.Template.Roles[0].EntryTemplate.Spec }
@@ -100,8 +100,8 @@ func affinityOf(pod *corev1.PodSpec) (terms []gpulabels.Term) {
 
 // Repeat yields each set of choices that the same command could have made when it created the existing model e. The
 // caller must compare them with the model to find a match.
-func Repeat(m *model.Model, cluster Cluster, wish Options, e Existing) iter.Seq[*Choices] {
-	hardware, mib := wish.Hardware, e.sizedFor()
+func Repeat(m *model.Model, cluster Cluster, desired Options, e Existing) iter.Seq[*Choices] {
+	hardware, mib := desired.Hardware, e.sizedFor()
 	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
 	isOldRelease := e.Annotations[AnnotationSizedFor] == ""
 	var attempts []sizing.Earlier
@@ -113,8 +113,8 @@ func Repeat(m *model.Model, cluster Cluster, wish Options, e Existing) iter.Seq[
 	}
 	return func(yield func(*Choices) bool) {
 		for _, earlier := range attempts {
-			wish.Hardware.Earlier = earlier
-			c, err := chooseHardware(m, cluster, wish)
+			desired.Hardware.Earlier = earlier
+			c, err := chooseHardware(m, cluster, desired)
 			if err != nil {
 				continue
 			}

@@ -11,7 +11,7 @@ import (
 // suit the model.
 func (c *Choices) checkExpertParallel() error {
 	m := c.Model
-	switch sizes := c.written.Layout().Sizes; {
+	switch sizes := c.userFlags.Layout().Sizes; {
 	case !c.Size.ExpertParallel:
 		return nil
 	case len(sizes) > 0:
@@ -38,7 +38,7 @@ func (c *Choices) addExpertParallel() {
 	}
 	c.add(reason, fmt.Sprint(engine.VLLMDataSizeFlag, "=", l.GPUs), "--enable-expert-parallel")
 	switch {
-	case l.Nodes == 1, c.written.Layout().PortsFlag != "":
+	case l.Nodes == 1, c.userFlags.Layout().PortsFlag != "":
 	case !c.Listener.Gateway.IsGangways():
 		c.note("this Gateway sends all requests to the entry Pod, and vLLM then assigns them to ranks without considering the prefix cache")
 	case c.GPUsOfPod() == 1:

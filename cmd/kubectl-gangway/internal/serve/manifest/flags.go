@@ -48,7 +48,7 @@ func (c *Choices) chooseFlags() {
 	if !c.Listener.Gateway.IsGangways() && c.Model.Adapter == nil && (c.Source.IsOwn() || c.ServedName != c.Model.Model) {
 		c.add("The model name that clients use in requests.", engine.ServedNameFlag+"="+c.ServedName)
 	}
-	if family.NeedsRemoteCode(c.Model) && !c.written.Has("--trust-remote-code") {
+	if family.NeedsRemoteCode(c.Model) && !c.userFlags.Has("--trust-remote-code") {
 		pin := "pin --revision and "
 		if c.Source.IsOwn() {
 			pin = ""
@@ -66,7 +66,7 @@ func (c *Choices) chooseFlags() {
 func (c *Choices) add(reason string, args ...string) {
 	args = slices.DeleteFunc(args, func(arg string) bool {
 		name, _, _ := strings.Cut(arg, "=")
-		return c.written.Has(name, "--no-"+strings.TrimPrefix(name, "--"))
+		return c.userFlags.Has(name, "--no-"+strings.TrimPrefix(name, "--"))
 	})
 	if len(args) > 0 {
 		c.Flags = append(c.Flags, Flags{reason, args})
@@ -74,7 +74,7 @@ func (c *Choices) add(reason string, args ...string) {
 }
 
 func (c *Choices) addParallelSizes() {
-	if len(c.written.Layout().Sizes) > 0 {
+	if len(c.userFlags.Layout().Sizes) > 0 {
 		return
 	}
 	l := c.Layout
@@ -150,7 +150,7 @@ func (c *Choices) addMistralFormat() {
 	const tokenizer, config, load = "--tokenizer-mode", "--config-format", "--load-format"
 	m := c.Model
 	switch {
-	case !c.isVLLM() || c.Source.IsOwn() || !m.HasMistralTokenizer || c.written.Has(tokenizer, config, load):
+	case !c.isVLLM() || c.Source.IsOwn() || !m.HasMistralTokenizer || c.userFlags.Has(tokenizer, config, load):
 	case m.HasMistralWeights:
 		c.add("Uses Mistral's own format, as Mistral's recipes do.", tokenizer+"=mistral", config+"=mistral", load+"=mistral")
 	case m.ChatTemplate == "":
@@ -170,9 +170,9 @@ func (c *Choices) addParsers() {
 	case !c.isVLLM():
 		known, reason = family.Detected, "SGLang detects the parsers from the chat template."
 	}
-	ownTools := cmp.Or(c.writtenValue(toolFlag), c.ToolParser)
+	ownTools := cmp.Or(c.userFlagValue(toolFlag), c.ToolParser)
 	c.Tools = cmp.Or(ownTools, known.Tools, noParser)
-	c.Reasoning = cmp.Or(c.writtenValue(reasoningFlag), c.ReasoningParser, known.Reasoning, noParser)
+	c.Reasoning = cmp.Or(c.userFlagValue(reasoningFlag), c.ReasoningParser, known.Reasoning, noParser)
 
 	var args []string
 	if c.Tools != noParser {
@@ -202,10 +202,10 @@ func (c *Choices) noteGuessedParsers(f *family.Family, chosen family.Parsers) {
 		return
 	}
 	var flags []string
-	if chosen.Tools != "" && c.ToolParser == "" && !c.written.Has(toolFlag) {
+	if chosen.Tools != "" && c.ToolParser == "" && !c.userFlags.Has(toolFlag) {
 		flags = append(flags, "--tool-parser")
 	}
-	if chosen.Reasoning != "" && c.ReasoningParser == "" && !c.written.Has(reasoningFlag) {
+	if chosen.Reasoning != "" && c.ReasoningParser == "" && !c.userFlags.Has(reasoningFlag) {
 		flags = append(flags, "--reasoning-parser")
 	}
 	if len(flags) > 0 {
@@ -222,7 +222,7 @@ func (c *Choices) noteTools(f *family.Family) {
 		c.note("the chat template does not use a known tool-call format, so tool calls will fail unless SGLang detects the format; to choose a parser, set --tool-parser")
 	case c.Tools == noParser:
 		c.note("%s has no tool-call parser for %s, so requests with tools will fail; to choose a parser, set --tool-parser", c.Engine, f.Name)
-	case c.isVLLM() && f.VLLMTemplate != "" && !c.written.Has("--chat-template"):
+	case c.isVLLM() && f.VLLMTemplate != "" && !c.userFlags.Has("--chat-template"):
 		// Only suggest the flag, because the engine would not start if the image lacks this path.
 		c.note("for tool calling with %s, vLLM recommends its own chat template; if you use vLLM's NVIDIA image, end the command with: "+
 			"-- --chat-template=/vllm-workspace/examples/%s", f.Name, f.VLLMTemplate)

@@ -50,7 +50,7 @@ func (c *Choices) nodeMemory(cluster Cluster) (n nodeMemory) {
 	case p.UsesDRA():
 		nodes = p.MatchingNodes()
 	}
-	for _, s := range c.sites(nodes) {
+	for _, s := range c.candidateNodes(nodes) {
 		memory, gpus := s.Status.Allocatable.Memory().AsApproximateFloat64(), c.gpusOn(s)
 		share := modelsShare * memory * float64(c.GPUsOfPod()) / float64(gpus)
 		if memory > 0 && (n.node == "" || share < n.share) {

@@ -8,9 +8,9 @@ import (
 
 const enforcedLevel = "pod-security.kubernetes.io/enforce"
 
-func allowsHost(cluster Cluster, wish Options) bool {
+func allowsHost(cluster Cluster, desired Options) bool {
 	level := cluster.NamespaceLabels[enforcedLevel]
-	return !wish.Restricted && level != "restricted" && level != "baseline"
+	return !desired.Restricted && level != "restricted" && level != "baseline"
 }
 
 // fitNamespace adapts the Pods to the namespace's Pod Security level. It also lowers any resource request that exceeds

@@ -30,17 +30,17 @@ var (
 	obstacles = []nodeCheck{(*Choices).oldDriver, (*Choices).smallDisk, (*Choices).readOnlyFolder, (*Choices).unreachableMPS}
 	// possibleObstacles are checks for problems that may keep a Pod from starting, but that the Node object cannot
 	// confirm. They only produce notes, and do not affect the choice of nodes.
-	doubts = []nodeCheck{(*Choices).driverCheck, (*Choices).smallFolder, (*Choices).missingRuntime}
+	possibleObstacles = []nodeCheck{(*Choices).driverCheck, (*Choices).smallFolder, (*Choices).missingRuntime}
 )
 
-func (c *Choices) siteOf(resource corev1.ResourceName, node *corev1.Node) candidateNode {
+func (c *Choices) newCandidateNode(resource corev1.ResourceName, node *corev1.Node) candidateNode {
 	return candidateNode{Node: node, resource: resource, image: images.Find(c.imageFor(sizing.VendorOf(resource)))}
 }
 
 func (c *Choices) obstacles() (all []sizing.Obstacle) {
 	for _, check := range obstacles {
 		all = append(all, func(resource corev1.ResourceName, node *corev1.Node) bool {
-			return check(c, c.siteOf(resource, node)) != ""
+			return check(c, c.newCandidateNode(resource, node)) != ""
 		})
 	}
 	return all
@@ -49,15 +49,15 @@ func (c *Choices) obstacles() (all []sizing.Obstacle) {
 // noteObstacles adds one note for each kind of certain or possible obstacle on the nodes that the Pods can be scheduled
 // to.
 func (c *Choices) noteObstacles(nodes []corev1.Node) {
-	checks := slices.Concat(obstacles, doubts)
+	checks := slices.Concat(obstacles, possibleObstacles)
 	if c.Layout.Pool.IsAssumed {
 		// Nodes that are added later probably run the same OS and distribution as the existing nodes, but have
 		// different disks and drivers.
 		checks = []nodeCheck{(*Choices).readOnlyFolder, (*Choices).missingRuntime}
 	}
-	sites := c.sites(nodes)
+	candidates := c.candidateNodes(nodes)
 	for _, check := range checks {
-		for _, s := range sites {
+		for _, s := range candidates {
 			if note := check(c, s); note != "" {
 				c.Notes = append(c.Notes, note)
 				break
@@ -68,17 +68,17 @@ func (c *Choices) noteObstacles(nodes []corev1.Node) {
 
 // candidateNodes returns the nodes that a Pod can be scheduled to. For a node pool that is scaled to zero, the existing
 // nodes serve as examples of the future nodes.
-func (c *Choices) sites(nodes []corev1.Node) (sites []candidateNode) {
+func (c *Choices) candidateNodes(nodes []corev1.Node) (candidates []candidateNode) {
 	for i := range nodes {
 		if c.Layout.Pool.IsAssumed || c.admits(&nodes[i]) {
-			sites = append(sites, c.siteOf(c.Layout.Pool.Resource, &nodes[i]))
+			candidates = append(candidates, c.newCandidateNode(c.Layout.Pool.Resource, &nodes[i]))
 		}
 	}
 	// The scheduler does not place a Pod on a node with less ephemeral storage than the Pod requests.
-	if large := slices.DeleteFunc(slices.Clone(sites), c.exceedsEphemeralStorage); len(large) > 0 {
+	if large := slices.DeleteFunc(slices.Clone(candidates), c.exceedsEphemeralStorage); len(large) > 0 {
 		return large
 	}
-	return sites
+	return candidates
 }
 
 func (c *Choices) admits(node *corev1.Node) bool {
@@ -137,7 +137,7 @@ func (c *Choices) mayFailDriverCheck(s candidateNode, image images.Image) bool {
 	return s.isGeForce() && driver > 0 && driver < image.GeForceDriver && !skipsCheck
 }
 
-func (s candidateNode) isGeForce() bool { return gpulabels.OfNode(s.resource, s.Node).IsGeForce() }
+func (n candidateNode) isGeForce() bool { return gpulabels.OfNode(n.resource, n.Node).IsGeForce() }
 
 func (c *Choices) unreachableMPS(s candidateNode) string {
 	if c.allowsHost || c.CPU || gpulabels.OfNode(s.resource, s.Node).Sharing != gpulabels.MPS {

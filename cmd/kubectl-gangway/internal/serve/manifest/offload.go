@@ -49,7 +49,7 @@ func (c *Choices) chooseOffload(memory sizing.HostMemory, cluster Cluster) (byte
 		return 0, nil
 	}
 	// Only vLLM's implementation for NVIDIA GPUs keeps the offloaded cache in memory that a node's processes share.
-	sharesCopies := c.runsKnownCode() && l.Pool.Vendor() == sizing.NVIDIA
+	sharesCopies := c.runsPinnedVLLM() && l.Pool.Vendor() == sizing.NVIDIA
 	p := offloadPlan{HostMemory: memory, gpuCache: l.GPUCache(c.Model, sharesCopies), nodes: c.nodeMemory(cluster)}
 	if c.Offload.IsAuto {
 		bytes, err = c.automaticOffload(p)
@@ -141,7 +141,7 @@ func (c *Choices) checkOffloadFits(p offloadPlan, bytes float64) error {
 func (c *Choices) noteOffload(p offloadPlan, bytes float64) {
 	needed := float64(p.PodGiB(bytes)) * sizing.GiB
 	// Without a prefix cache on the GPUs, the offloaded cache holds no duplicates, so even a small one helps.
-	if bytes < sizing.LeastOffloadMultiple*p.gpuCache && !c.written.Has(noPrefixCacheFlag) {
+	if bytes < sizing.LeastOffloadMultiple*p.gpuCache && !c.userFlags.Has(noPrefixCacheFlag) {
 		c.note("%s is too little for KV cache offloading to help, because it mostly repeats the %s in GPU memory; "+
 			"use at least %s, or let --kv-offload=auto choose the size", sizing.Size(bytes), sizing.Size(p.gpuCache), sizing.Size(p.leastUseful()))
 	}

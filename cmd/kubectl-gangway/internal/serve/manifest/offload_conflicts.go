@@ -25,7 +25,7 @@ func (c *Choices) checkOffload() error {
 		}
 		return nil
 	}
-	r := settingsReader{Server: c.written}
+	r := settingsReader{Server: c.userFlags}
 	if !c.isVLLM() || c.CPU || r.text(engine.VLLMOffloadFlag) == "" || r.text(offloadBackendFlag) == "lmcache" {
 		return nil
 	}
@@ -44,11 +44,11 @@ func (c *Choices) offloadFlagConflict() error {
 			"and end the command with: -- --enable-hierarchical-cache --hicache-ratio=2")
 	case c.CPU:
 		return fmt.Errorf("with --cpu, the KV cache is already in host memory; to enlarge it, use --env=%s=GIB instead", cpuCacheVariable)
-	case c.written.Has(engine.VLLMOffloadFlag):
+	case c.userFlags.Has(engine.VLLMOffloadFlag):
 		return fmt.Errorf("%s after -- also sets the size; remove one of the flags", engine.VLLMOffloadFlag)
-	case c.writtenValue(offloadBackendFlag) == "lmcache":
+	case c.userFlagValue(offloadBackendFlag) == "lmcache":
 		return fmt.Errorf("with %s=lmcache, a separate LMCache server determines the size; remove one of the flags", offloadBackendFlag)
-	case c.written.Has(noPrefixCacheFlag):
+	case c.userFlags.Has(noPrefixCacheFlag):
 		return fmt.Errorf("it extends the prefix cache, which %s turns off; remove one of the flags", noPrefixCacheFlag)
 	case task != model.Chat && task != model.Completion:
 		return fmt.Errorf("it helps only models that generate text from long, repeated prompts, and this model is for %s; remove the flag", task)
@@ -58,7 +58,7 @@ func (c *Choices) offloadFlagConflict() error {
 
 // offloadConflict returns an error if offloading the KV cache would make vLLM exit or override another setting.
 func (c *Choices) offloadConflict() error {
-	m, w := c.Model, c.written
+	m, w := c.Model, c.userFlags
 	connector, _ := w.Object(engine.VLLMConnectorFlag)["kv_connector"].(string)
 	sizesHiSparse := slices.ContainsFunc(c.EngineArgs, func(arg string) bool {
 		return strings.Contains(strings.ReplaceAll(arg, "-", "_"), "auto_total_host_mem_gib")

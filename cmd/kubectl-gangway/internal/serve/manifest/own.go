@@ -55,7 +55,7 @@ func (c *Choices) defaultName() string {
 }
 
 func (c *Choices) chooseOwnWeights(cluster Cluster) error {
-	if c.written.Has("--model", "--model-path") {
+	if c.userFlags.Has("--model", "--model-path") {
 		return fmt.Errorf("the engine's model flag would override %s: remove the flag", c.Source)
 	}
 	c.noteGuesses()

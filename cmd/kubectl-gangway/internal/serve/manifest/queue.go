@@ -23,12 +23,12 @@ import (
 
 // QueueName returns the LocalQueue that Choose will submit a model to, or "". An existing model stays in its queue unless --queue is set,
 // so that omitting the flag does not silently remove the model from its quota.
-func QueueName(m *model.Model, cluster Cluster, wish Options) string {
-	if wish.Queue != nil {
-		return *wish.Queue
+func QueueName(m *model.Model, cluster Cluster, desired Options) string {
+	if desired.Queue != nil {
+		return *desired.Queue
 	}
 	// Kueue does not admit a model that Volcano schedules, so such a model's queue label has no effect.
-	existing := cluster.modelServing((&Choices{Options: wish, Model: m}).resourceName())
+	existing := cluster.modelServing((&Choices{Options: desired, Model: m}).resourceName())
 	if existing == nil || existing.Spec.SchedulerName == podmeta.SchedulerVolcano {
 		return ""
 	}

@@ -30,15 +30,15 @@ type settingsReader struct {
 
 // readSettings returns the settings in the user's engine flags that affect the memory estimate.
 func (c *Choices) readSettings() (sizing.Settings, error) {
-	r := &settingsReader{Server: c.written}
+	r := &settingsReader{Server: c.userFlags}
 	read := r.sglang
 	if c.isVLLM() {
 		read = r.vllm
 	}
 	s := read()
-	s.Precision.Model, s.Precision.Cache = r.numberBytes("--dtype"), r.numberBytes("--kv-cache-dtype")
+	s.Precision.Model, s.Precision.Cache = r.bytesPerValue("--dtype"), r.bytesPerValue("--kv-cache-dtype")
 	s.WeightBits, s.OffloadedBytes = bitsOf(r.text("--quantization", "-q")), r.gibibytes("--cpu-offload-gb")
-	sizes := c.written.Layout().Sizes
+	sizes := c.userFlags.Layout().Sizes
 	if _, isExact := sizes.Product(); isExact && len(sizes) > 0 {
 		s.Tensor, s.Pipeline, s.Data = max(s.Tensor, 1), max(s.Pipeline, 1), max(s.Data, 1)
 	} else {
@@ -56,7 +56,7 @@ func (r *settingsReader) vllm() sizing.Settings {
 		CacheParts:  r.count("--decode-context-parallel-size", "-dcp"),
 		Share:       r.share("--gpu-memory-utilization", "--device-memory-utilization"),
 		CacheBytes:  r.number(0, 1<<50, "a number of bytes, such as 8G", "--kv-cache-memory-bytes"),
-		Precision:   model.Precision{State: cmp.Or(r.numberBytes("--mamba-ssm-cache-dtype"), r.numberBytes("--mamba-cache-dtype"))},
+		Precision:   model.Precision{State: cmp.Or(r.bytesPerValue("--mamba-ssm-cache-dtype"), r.bytesPerValue("--mamba-cache-dtype"))},
 		SkipsVision: r.Has("--language-model-only"),
 		Sequences:   r.count(sequencesFlag), BatchTokens: r.count("--max-num-batched-tokens"),
 		HostCacheBytes: r.hostCacheBytes(), ContextParts: contextParts,
@@ -76,7 +76,7 @@ func (r *settingsReader) sglang() sizing.Settings {
 		Tensor: r.count("--tp-size", "--tensor-parallel-size"), Pipeline: r.count("--pp-size", "--pipeline-parallel-size"),
 		Data: r.count("--dp-size", "--data-parallel-size", "--dp"), CopiesExperts: true,
 		Share: r.share("--mem-fraction-static"), SparesEngine: true,
-		Precision: model.Precision{State: r.numberBytes("--mamba-ssm-dtype")},
+		Precision: model.Precision{State: r.bytesPerValue("--mamba-ssm-dtype")},
 		Sequences: r.count("--max-running-requests"),
 	}
 	// SGLang's tensor-parallel size includes the ranks of data-parallel attention.
@@ -129,7 +129,7 @@ func (r *settingsReader) share(names ...string) float64 {
 
 // bytesPerValue returns the size in bytes of one value of the data type that a flag names. It returns 0 if the flag
 // leaves the choice to the engine.
-func (r *settingsReader) numberBytes(flag string) float64 {
+func (r *settingsReader) bytesPerValue(flag string) float64 {
 	value := r.text(flag)
 	switch bits := bitsOf(value); {
 	case value == "float", strings.HasSuffix(value, "32"):
@@ -174,7 +174,7 @@ func parseNumber(text string) (float64, error) {
 // addKernelNeeds replaces c.Model with a copy that also requires the GPU kernels for the user's --dtype and
 // --quantization flags.
 func (c *Choices) addKernelNeeds() {
-	m, r := *c.Model, settingsReader{Server: c.written}
+	m, r := *c.Model, settingsReader{Server: c.userFlags}
 	if r.text("--dtype") == "bfloat16" {
 		m.Needs = m.Needs.And(model.BFloat16)
 	}

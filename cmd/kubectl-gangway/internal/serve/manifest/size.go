@@ -58,7 +58,7 @@ func (c *Choices) chooseSize(cluster Cluster) (err error) {
 // none.
 func (c *Choices) pipelineRefusal() string {
 	switch {
-	case c.Model.Shape.Support.LacksPipeline && c.runsKnownCode():
+	case c.Model.Shape.Support.LacksPipeline && c.runsPinnedVLLM():
 		return vllmLacksPipeline
 	case c.speculationRefusesPipeline():
 		return sglangLacksPipeline
@@ -67,7 +67,7 @@ func (c *Choices) pipelineRefusal() string {
 }
 
 func (c *Choices) chooseGPUs(cluster Cluster, size sizing.Constraints) error {
-	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
+	if sizes := c.userFlags.Layout().Sizes; len(sizes) > 0 {
 		ranks, _ := sizes.Product()
 		size.GPUs = cmp.Or(size.GPUs, ranks)
 	}
@@ -163,7 +163,7 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Constraints) error 
 // context returns the context window that the user has set, in tokens, or 0. The engine's own flag takes precedence
 // over --context-length.
 func (c *Choices) context() int {
-	if tokens, err := parseNumber(c.writtenValue(c.contextFlag())); err == nil && tokens >= 1 && tokens <= 1<<30 {
+	if tokens, err := parseNumber(c.userFlagValue(c.contextFlag())); err == nil && tokens >= 1 && tokens <= 1<<30 {
 		return int(tokens)
 	}
 	return c.Size.Context

@@ -23,15 +23,15 @@ const (
 )
 
 // IsModelItself reports whether the draft model in the engine's flags is the served model.
-func (w *Options) IsModelItself(draft string, m *model.Model) bool {
+func (o *Options) IsModelItself(draft string, m *model.Model) bool {
 	isVariable := !engine.IsReadable(draft) && !strings.Contains(draft, "/")
-	usesModelPath := strings.Contains(strings.Join(w.EngineArgs, " "), engine.Reference(weightsmount.EnvModelPath))
+	usesModelPath := strings.Contains(strings.Join(o.EngineArgs, " "), engine.Reference(weightsmount.EnvModelPath))
 	return isVariable && usesModelPath || strings.EqualFold(draft, m.Model)
 }
 
 // speculation returns the user's flags for speculative decoding, with the method that the engine will use.
 func (c *Choices) speculation() engine.Draft {
-	flags, _ := c.written.Draft() // The command has already failed if this returns an error.
+	flags, _ := c.userFlags.Draft() // The command has already failed if this returns an error.
 	switch d := c.Model.Draft; {
 	case c.IsModelItself(flags.Model, c.Model) && (flags.Method == engine.MethodEAGLE || flags.MethodName == "" && c.isVLLM()):
 		flags.Method = engine.MethodMTP
@@ -93,24 +93,24 @@ func (c *Choices) defaultDraftTokens(flags engine.Draft) int {
 	case c.isVLLM():
 		return usualDraftTokens
 	}
-	steps, _ := strconv.ParseUint(c.writtenValue("--speculative-num-steps"), 10, 16)
+	steps, _ := strconv.ParseUint(c.userFlagValue("--speculative-num-steps"), 10, 16)
 	ofMethod := map[engine.DraftMethod]int{engine.MethodDFlash: 16, engine.MethodLookup: 12}[flags.Method]
 	return cmp.Or(ofMethod, cmp.Or(int(steps), usualDraftTokens)+1) // SGLang also counts the token that the model has sampled.
 }
 
 // rejectOrNote returns an error for a problem that makes the pinned engine version exit. With another image, or with
 // weights or settings that serve has not read, the outcome is not certain, so it only adds a note.
-func (c *Choices) refuse(problem, fix string) error {
-	isPinned := c.runsKnownCode() || !c.isVLLM() && (c.Image == "" || images.Find(c.Image) == images.SGLang)
-	if isPinned && !c.Source.IsOwn() && !c.written.HasConfigFile() && !c.written.Has("--hf-overrides", "--hf-config-path", "--json-model-override-args") {
+func (c *Choices) rejectOrNote(problem, fix string) error {
+	isPinned := c.runsPinnedVLLM() || !c.isVLLM() && (c.Image == "" || images.Find(c.Image) == images.SGLang)
+	if isPinned && !c.Source.IsOwn() && !c.userFlags.HasConfigFile() && !c.userFlags.Has("--hf-overrides", "--hf-config-path", "--json-model-override-args") {
 		return fmt.Errorf("the engine would exit, because %s: %s", problem, fix)
 	}
-	c.doubt(problem, fix)
+	c.noteLikelyFailure(problem, fix)
 	return nil
 }
 
 // noteLikelyFailure adds a note for a problem that will probably make the engine exit.
-func (c *Choices) doubt(problem, fix string) {
+func (c *Choices) noteLikelyFailure(problem, fix string) {
 	c.note("the model will probably not start: %s; %s", problem, fix)
 }
 
@@ -121,19 +121,19 @@ func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 	m := c.Model
 	hasDefaultTokens := flags.Method == engine.MethodDSpark || flags.Method == engine.MethodOther
 	if c.isVLLM() && !flags.HasTokens && !hasDefaultTokens {
-		c.doubt("vLLM requires a number of speculative tokens", fmt.Sprintf("add %s=%d after --", engine.VLLMDraftTokensFlag, usualDraftTokens))
+		c.noteLikelyFailure("vLLM requires a number of speculative tokens", fmt.Sprintf("add %s=%d after --", engine.VLLMDraftTokensFlag, usualDraftTokens))
 	}
 	switch flags.Method {
 	case engine.MethodDraftModel, engine.MethodEAGLE, engine.MethodEAGLE3, engine.MethodDFlash:
 		if flags.Model == "" {
-			c.doubt(fmt.Sprintf("the method %s needs a draft model, but the flags name none", flags.MethodName), "add one that was trained for "+m.Model)
+			c.noteLikelyFailure(fmt.Sprintf("the method %s needs a draft model, but the flags name none", flags.MethodName), "add one that was trained for "+m.Model)
 		}
 	case engine.MethodMTP:
 		// For the excluded model types, vLLM assumes that MTP layers exist without reading their count.
 		if m.Draft == nil && (flags.Model == "" || c.IsModelItself(flags.Model, m)) && m.Shape.IsKnown() && m.Shape.MTPLayers == 0 &&
 			!m.IsOfType("mimo_v2*", "longcat*", "step*", "minimax_m3*", "dots3*") {
-			c.doubt("the configuration of "+m.Model+" lists no layers for multi-token prediction (MTP)",
-				"use a draft model, or "+c.written.Engine.DraftMethodArgument(engine.MethodLookup))
+			c.noteLikelyFailure("the configuration of "+m.Model+" lists no layers for multi-token prediction (MTP)",
+				"use a draft model, or "+c.userFlags.Engine.DraftMethodArgument(engine.MethodLookup))
 		}
 	case engine.MethodLookup:
 		if flags.Model != "" {
@@ -146,7 +146,7 @@ func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 	case !c.isVLLM():
 		c.note("SGLang ignores the draft model without %s; add that flag after --, with the algorithm from the draft's model card", engine.SGLangDraftMethodFlag)
 	case flags.Model == "":
-		c.doubt("the flags set a number of speculative tokens, but no method or draft model", "add "+engine.VLLMDraftMethodFlag+" or --spec-model after --")
+		c.noteLikelyFailure("the flags set a number of speculative tokens, but no method or draft model", "add "+engine.VLLMDraftMethodFlag+" or --spec-model after --")
 	}
 }
 
@@ -155,15 +155,15 @@ func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) 
 	stepTokens := settings.Sequences * (flags.Tokens + 1)
 	switch {
 	case flags.MethodName != "" && flags.Method == "" && engine.IsReadable(flags.MethodName):
-		return c.refuse(fmt.Sprintf("it does not support the speculative method %+.40q", flags.MethodName),
-			"use the method from the draft's model card, such as "+c.written.Engine.DraftMethodArgument(engine.MethodEAGLE3))
+		return c.rejectOrNote(fmt.Sprintf("it does not support the speculative method %+.40q", flags.MethodName),
+			"use the method from the draft's model card, such as "+c.userFlags.Engine.DraftMethodArgument(engine.MethodEAGLE3))
 	case settings.Pipeline > 1 && c.speculationRefusesPipeline():
-		return c.refuse(sglangLacksPipeline, "use only tensor parallelism, or remove the speculative flags")
+		return c.rejectOrNote(sglangLacksPipeline, "use only tensor parallelism, or remove the speculative flags")
 	case !c.hasAdapters():
 	case !c.isVLLM() && flags.Method == engine.MethodDraftModel:
-		return c.refuse("SGLang does not support LoRA adapters with the algorithm STANDALONE", "use an EAGLE3 draft model, or NGRAM")
+		return c.rejectOrNote("SGLang does not support LoRA adapters with the algorithm STANDALONE", "use an EAGLE3 draft model, or NGRAM")
 	case c.isVLLM() && settings.BatchTokens > 0 && settings.BatchTokens < stepTokens:
-		return c.refuse("with LoRA adapters, the speculative tokens of all running requests must fit in one batch",
+		return c.rejectOrNote("with LoRA adapters, the speculative tokens of all running requests must fit in one batch",
 			fmt.Sprintf("raise %s to %d, or lower %s", batchFlag, stepTokens, sequencesFlag))
 	}
 	return nil
@@ -172,7 +172,7 @@ func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) 
 // speculationRefusesPipeline reports whether speculative decoding rules out pipeline parallelism, which happens only
 // with SGLang. It mirrors SGLang's check_pipeline_parallel_compat.
 func (c *Choices) speculationRefusesPipeline() bool {
-	isExempt := c.writtenValue(engine.SGLangModeFlag) == string(engine.Prefill) || c.hasEnv("SGLANG_ENABLE_PP_SPEC")
+	isExempt := c.userFlagValue(engine.SGLangModeFlag) == string(engine.Prefill) || c.hasEnv("SGLANG_ENABLE_PP_SPEC")
 	return !c.isVLLM() && c.speculation().Method != "" && !isExempt
 }
 

@@ -13,9 +13,9 @@ import (
 
 // runsPinnedVLLM reports whether the model runs on the pinned vLLM version, with vLLM's own implementation of the
 // model's architecture. Only then does serve know which features are supported.
-func (c *Choices) runsKnownCode() bool {
+func (c *Choices) runsPinnedVLLM() bool {
 	isPinned := c.Image == "" || strings.HasSuffix(c.Image, ":v"+model.VLLMVersion())
-	isReplaced := c.writtenValue("--model-impl") == "transformers" || strings.Contains(c.writtenValue("--hf-overrides"), "architectures")
+	isReplaced := c.userFlagValue("--model-impl") == "transformers" || strings.Contains(c.userFlagValue("--hf-overrides"), "architectures")
 	return c.isVLLM() && isPinned && !isReplaced
 }
 
@@ -28,7 +28,7 @@ func (c *Choices) noteArchitecture() {
 	case !c.isVLLM():
 		c.note("the architecture %s may be rare or new, because vLLM %s does not list it; the model starts only if your SGLang version supports it",
 			architecture, version)
-	case !c.runsKnownCode():
+	case !c.runsPinnedVLLM():
 	case support.RemovedAfter != "":
 		c.note("vLLM dropped the architecture %s after version %s, so the model starts only if vLLM can run it through Transformers; "+
 			"otherwise specify that version with --image", architecture, support.RemovedAfter)
@@ -41,14 +41,14 @@ func (c *Choices) noteArchitecture() {
 // adaptToFormat adds the flag that enables a deprecated quantization format, or a note if vLLM does not support the
 // format. That is not an error, because an image can include a plugin for a format, as for bitsandbytes.
 func (c *Choices) adaptToFormat() {
-	r := settingsReader{Server: c.written}
+	r := settingsReader{Server: c.userFlags}
 	format := cmp.Or(r.text("--quantization", "-q"), c.Model.Format)
 	other := "serve an FP8 or AWQ version of the model"
 	if c.Model.Adapter != nil {
 		other = "specify the unquantized base model with --base-model"
 	}
 	switch isListed, isDeprecated := model.FormatSupport(format); {
-	case format == "" || !c.runsKnownCode():
+	case format == "" || !c.runsPinnedVLLM():
 	case isDeprecated:
 		c.add("vLLM loads this weight format only if you enable it explicitly.", "--allow-deprecated-quantization")
 	case !isListed:
@@ -60,7 +60,7 @@ func (c *Choices) adaptToFormat() {
 // checkParallelSizes returns an error if the engine is known to exit with the tensor-parallel or pipeline-parallel size
 // in the user's flags. It adds a note if that is only likely.
 func (c *Choices) checkParallelSizes(s sizing.Settings) error {
-	m, written := c.Model, words.Printable(c.written.Layout().Sizes.String())
+	m, written := c.Model, words.Printable(c.userFlags.Layout().Sizes.String())
 	switch {
 	case s.Tensor == 0:
 	case !m.Shape.DividesAttention(s.Tensor):
@@ -70,10 +70,10 @@ func (c *Choices) checkParallelSizes(s sizing.Settings) error {
 	case m.Shape.IsKnown() && s.Pipeline > m.Shape.Layers:
 		return fmt.Errorf("the engine would reject %s, because %s has only %d layers to divide among the pipeline stages: use fewer stages",
 			written, m.Model, m.Shape.Layers)
-	case s.Pipeline > 1 && m.Shape.Support.LacksPipeline && c.runsKnownCode():
+	case s.Pipeline > 1 && m.Shape.Support.LacksPipeline && c.runsPinnedVLLM():
 		return fmt.Errorf("vLLM would reject %s, because it does not support pipeline parallelism for the architecture %s: use only a tensor-parallel size of %s",
 			written, m.Architecture, tensorSizes(m))
-	case m.Shape.IsKnown() && !m.Shape.Divides(s.Tensor) && !c.written.Has("--enable-expert-parallel", "-ep", "--ep-size"):
+	case m.Shape.IsKnown() && !m.Shape.Divides(s.Tensor) && !c.userFlags.Has("--enable-expert-parallel", "-ep", "--ep-size"):
 		c.note("the engine will probably reject %s, because it would split attention heads or blocks of quantized weights; "+
 			"the engine accepts a tensor-parallel size of %s", written, tensorSizes(m))
 	}

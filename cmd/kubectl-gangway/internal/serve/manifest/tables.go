@@ -14,8 +14,8 @@ const tablesFlag = "--engram-config"
 // memory. If their size is a guess or the vLLM version is unknown, offloaded tables are still counted against GPU
 // memory too.
 func (c *Choices) placeTables() (offGPUs, onHost float64) {
-	tables, settings := c.Model.Tables, c.written.Object(tablesFlag)
-	if !tables.IsGuess && c.runsKnownCode() {
+	tables, settings := c.Model.Tables, c.userFlags.Object(tablesFlag)
+	if !tables.IsGuess && c.runsPinnedVLLM() {
 		offGPUs = tables.Bytes
 	}
 	switch {
@@ -56,7 +56,7 @@ func (c *Choices) reserveTables(bytes float64) int {
 // copiesOfTables returns the largest number of copies of the n-gram tables that one Pod holds, which can be a fraction.
 // The tensor-parallel GPUs divide a copy among them, and a single pipeline stage can hold all of the tables.
 func (c *Choices) copiesOfTables() float64 {
-	l, settings := c.Layout, c.written.Object(tablesFlag)
+	l, settings := c.Layout, c.userFlags.Object(tablesFlag)
 	groups := float64(c.GPUsOfPod()) / float64(l.Tensor)
 	copies := max(min(groups, 1), groups/float64(l.Pipeline))
 	switch {

@@ -37,7 +37,7 @@ func (c *Choices) explainDownload(nodes []corev1.Node) {
 		c.WeightsReason = size + ", downloaded once per node"
 	default:
 		c.WeightsReason = size + ", downloaded into each Pod"
-		hasOtherNote := c.ShareGPUs || slices.ContainsFunc(c.sites(nodes), func(s candidateNode) bool { return !c.Layout.Pool.IsAssumed && c.smallDisk(s) != "" })
+		hasOtherNote := c.ShareGPUs || slices.ContainsFunc(c.candidateNodes(nodes), func(s candidateNode) bool { return !c.Layout.Pool.IsAssumed && c.smallDisk(s) != "" })
 		if c.Model.FileBytes > costlyDownload && !hasOtherNote {
 			c.note("each new Pod downloads %s to its node's disk and holds its GPUs during the download (%.0f minutes at 100 MB/s); "+
 				"to cache the weights, use --claim or --host-path", size, c.Model.FileBytes/downloadRate/60)

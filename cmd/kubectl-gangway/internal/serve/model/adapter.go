@@ -82,7 +82,7 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 
 // rejectedSettings are the PEFT adapter settings that must be false or empty for vLLM to load an adapter. vLLM does not
 // check trainable_token_indices, but it fails on the tensors that this setting adds.
-var refusedSettings = []string{
+var rejectedSettings = []string{
 	"use_dora", "lora_bias", "alora_invocation_tokens", "layer_replication", "use_bdlora", "use_qalora",
 	"trainable_token_indices",
 }
@@ -103,7 +103,7 @@ func unsupportedSetting(config gjson.Result) string {
 	case slices.ContainsFunc(config.Get("modules_to_save").Array(), func(m gjson.Result) bool { return isOtherThan(m, "classifier", "score") }):
 		return "modules_to_save"
 	}
-	for _, name := range refusedSettings {
+	for _, name := range rejectedSettings {
 		if value := config.Get(name); value.Bool() || len(value.Map()) > 0 || value.IsArray() && len(value.Array()) > 0 {
 			return name
 		}
@@ -115,7 +115,7 @@ func unsupportedSetting(config gjson.Result) string {
 // because an adapter's configuration often names only the local directory that was used in training.
 func baseOf(r *hub.Repository) hub.Name {
 	if base := r.Config.Get("base_model_name_or_path").Str; download.IsHubName(base) {
-		return hub.Name{Model: base, Revision: name(r.Config.Get("revision"))}
+		return hub.Name{Model: base, Revision: identifierOf(r.Config.Get("revision"))}
 	}
 	card := r.Info.Get("cardData.base_model")
 	if base := cmp.Or(card.Str, card.Get("0").Str); download.IsHubName(base) {

@@ -58,13 +58,13 @@ func (m *Model) AddDraft(r *hub.Repository, isUndivided bool) error {
 	}
 	bytes := weightBytes(r)
 	if bytes == 0 {
-		return lacksWeights(r)
+		return noWeightsError(r)
 	}
 	config := r.Config
 	if r.IsLocked {
 		config = r.Info.Get("config")
 	}
-	d := &Draft{Model: r.Model, MemoryBytes: loadedBytes(r, bytes), IsUndivided: isUndivided, Architecture: name(config.Get("architectures.0"))}
+	d := &Draft{Model: r.Model, MemoryBytes: loadedBytes(r, bytes), IsUndivided: isUndivided, Architecture: identifierOf(config.Get("architectures.0"))}
 	layers := config.Get("transformer_layer_config")
 	d.IsOfSpeculators = layers.IsObject()
 	if !d.IsOfSpeculators {

@@ -16,7 +16,7 @@ func estimatedBytes(config gjson.Result) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
 	hidden, layers := size("hidden_size", "dim", "n_embd", "d_model"), size("num_hidden_layers", "n_layers", "n_layer", "num_layers", "decoder_layers")
 	layers = cmp.Or(layers, float64(len(text.Get("layers_block_type").Array())))
-	hasUncountedExperts := size("moe_intermediate_size", "num_experts_per_tok") > 1 && size(expertCounts...) == 0
+	hasUncountedExperts := size("moe_intermediate_size", "num_experts_per_tok") > 1 && size(expertCountKeys...) == 0
 	if hidden == 0 || layers == 0 || hasUncountedExperts {
 		return 0
 	}
@@ -63,7 +63,7 @@ func layerParameters(text gjson.Result, hidden, layers float64) float64 {
 	shared := cmp.Or(size("shared_expert_intermediate_size", "moe_shared_expert_intermediate_size", "shared_intermediate_size"),
 		expertWidth*size("n_shared_experts", "moe.num_shared_experts"))
 	attention, dense := attentionParameters(text, hidden), hidden*width
-	sparse := cmp.Or(size("moe_latent_size", "routed_expert_hidden_size"), hidden)*size(expertCounts...)*expertWidth + hidden*shared
+	sparse := cmp.Or(size("moe_latent_size", "routed_expert_hidden_size"), hidden)*size(expertCountKeys...)*expertWidth + hidden*shared
 
 	if text.Get("model_type").Str == "nemotron_h" {
 		// Each Nemotron-H layer has only one component, and its feed-forward layers have two matrices instead of three.
@@ -73,7 +73,7 @@ func layerParameters(text gjson.Result, hidden, layers float64) float64 {
 		return max(0, layers-denseLayers-sparseLayers)*max(attention, 6*hidden*hidden) + 2*(denseLayers*dense+sparseLayers*sparse)
 	}
 	var sparseLayers float64
-	if size(expertCounts...) > 1 {
+	if size(expertCountKeys...) > 1 {
 		sparseLayers = max(0, layers-size("first_k_dense_replace", "moe.first_k_dense_replace")) /
 			max(1, size("interleave_moe_layer_step", "decoder_sparse_step", "expert_layer_period"))
 	}

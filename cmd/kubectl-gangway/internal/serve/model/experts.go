@@ -22,11 +22,11 @@ type Experts struct {
 }
 
 // expertCountKeys are the configuration keys that can specify the number of routed experts.
-var expertCounts = []string{"n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts"}
+var expertCountKeys = []string{"n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts"}
 
 func expertsOf(config gjson.Result, s Shape) Experts {
 	text := languageModel(config)
-	count := number(text, expertCounts...)
+	count := number(text, expertCountKeys...)
 	width := number(text, "moe_intermediate_size", "moe.expert_hidden_dim")
 	if count <= 1 && width == 0 {
 		return Experts{}

@@ -14,10 +14,10 @@ const maxLayers = 4096
 
 // layerKind classifies a layer by what it caches for a request: nothing, all tokens, a sliding window of tokens, or a
 // recurrent state.
-type kind int
+type layerKind int
 
 const (
-	keepsUnknown kind = iota
+	keepsUnknown layerKind = iota
 	keepsNothing
 	keepsAll
 	keepsWindow
@@ -27,7 +27,7 @@ const (
 
 // kindsByName maps a configuration's names for layer types to their kinds. The names are the entries of layer_types and
 // similar lists, and the letters of Nemotron's hybrid_override_pattern.
-var kindsByName = map[string]kind{
+var kindsByName = map[string]layerKind{
 	"mlp": keepsNothing, "moe": keepsNothing, "-": keepsNothing, "E": keepsNothing,
 	"full_attention": keepsAll, "attention": keepsAll, "*": keepsAll,
 	"indexed_attention": keepsAll, "deepseek_sparse_attention": keepsAll, "qwen_sparse_attention": keepsAll,
@@ -83,7 +83,7 @@ func (s *Shape) readLayers(text gjson.Result) {
 // with vLLM. For other types with a custom cache, the estimate is marked as a guess.
 var understoodCaches = []string{"kimi_linear"}
 
-func (s *Shape) add(k kind) {
+func (s *Shape) add(k layerKind) {
 	switch {
 	case k == keepsNothing:
 	case k == keepsState:
@@ -101,19 +101,19 @@ func (s *Shape) add(k kind) {
 
 // kindsOf returns the kind of each layer. Configurations either list the kinds or specify a repeating pattern, and the
 // keys differ between model families.
-func (s *Shape) kindsOf(text gjson.Result) []kind {
-	each := func(kindOf func(layer int) kind) []kind {
-		kinds := make([]kind, s.Layers)
+func (s *Shape) kindsOf(text gjson.Result) []layerKind {
+	each := func(kindOf func(layer int) layerKind) []layerKind {
+		kinds := make([]layerKind, s.Layers)
 		for layer := range kinds {
 			kinds[layer] = kindOf(layer)
 		}
 		return kinds
 	}
-	repeat := func(names []string) []kind {
-		return each(func(layer int) kind { return kindsByName[names[layer%len(names)]] })
+	repeat := func(names []string) []layerKind {
+		return each(func(layer int) layerKind { return kindsByName[names[layer%len(names)]] })
 	}
-	fullIf := func(isFull func(layer int) bool, other kind) []kind {
-		return each(func(layer int) kind { return map[bool]kind{true: keepsAll, false: other}[isFull(layer)] })
+	fullIf := func(isFull func(layer int) bool, other layerKind) []layerKind {
+		return each(func(layer int) layerKind { return map[bool]layerKind{true: keepsAll, false: other}[isFull(layer)] })
 	}
 	if names := listedKinds(text); len(names) > 0 {
 		return repeat(names)
@@ -134,7 +134,7 @@ func (s *Shape) kindsOf(text gjson.Result) []kind {
 	if names := texts(text.Get("repeated_layer_types")); len(names) > 0 { // This field comes from the model type's defaults.
 		return repeat(names)
 	}
-	return slices.Repeat([]kind{s.commonKind(text)}, s.Layers)
+	return slices.Repeat([]layerKind{s.commonKind(text)}, s.Layers)
 }
 
 func listedKinds(text gjson.Result) []string {
@@ -156,7 +156,7 @@ func listedKinds(text gjson.Result) []string {
 var aboutSomeLayers = regexp.MustCompile(`pattern|interleaved|swa|window_layers|local|global|block_configs`)
 
 // commonKind returns the kind to use for every layer when the configuration does not specify a kind per layer.
-func (s *Shape) commonKind(text gjson.Result) kind {
+func (s *Shape) commonKind(text gjson.Result) layerKind {
 	switch {
 	case text.Get("model_type").Str == "falcon_h1":
 		return keepsAllAndState

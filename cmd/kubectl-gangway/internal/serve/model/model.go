@@ -74,7 +74,7 @@ type Model struct {
 var identifier = regexp.MustCompile(`^\w[-.\w]{0,63}$`)
 
 // identifierOf returns a JSON string if it is a short identifier that is safe to print, and "" otherwise.
-func name(value gjson.Result) string { return identifier.FindString(value.Str) }
+func identifierOf(value gjson.Result) string { return identifier.FindString(value.Str) }
 
 // Describe derives a Model from a repository's metadata, or returns an error that explains why the engines cannot serve
 // the repository. A non-empty task overrides the task that the metadata suggests.
@@ -93,8 +93,8 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	m := &Model{
 		Name: r.Name, Commit: r.Commit, ChatTemplate: r.ChatTemplate, NeedsToken: r.NeedsToken, IsLocked: r.IsLocked,
 		Base:                baseOf(r).Model,
-		Architecture:        name(config.Get("architectures.0")),
-		Format:              name(quantizationOf(config).Get("quant_method")),
+		Architecture:        identifierOf(config.Get("architectures.0")),
+		Format:              identifierOf(quantizationOf(config).Get("quant_method")),
 		Shape:               shapeOf(config),
 		Needs:               needsOf(config),
 		FileBytes:           weightBytes(r),
@@ -104,7 +104,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	}
 	m.Experts = expertsOf(config, m.Shape)
 	for _, part := range []gjson.Result{config, languageModel(config)} {
-		if t := name(part.Get("model_type")); t != "" && !slices.Contains(m.Types, t) {
+		if t := identifierOf(part.Get("model_type")); t != "" && !slices.Contains(m.Types, t) {
 			m.Types = append(m.Types, t)
 		}
 	}
@@ -114,7 +114,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 		}
 	}
 	if m.FileBytes == 0 {
-		return nil, lacksWeights(r)
+		return nil, noWeightsError(r)
 	}
 	m.MemoryBytes = loadedBytes(r, m.FileBytes)
 	m.Tables = tablesOf(config, m.MemoryBytes)
@@ -122,7 +122,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	if m.Task == "" {
 		return nil, fmt.Errorf("%s is not a model for chat, completion, embedding, reranking or transcription (its model card lists %s, "+
 			"and its architecture is %s): if the engine can serve it anyway, add --task",
-			r.Model, cmp.Or(name(r.Info.Get("pipeline_tag")), "nothing"), cmp.Or(m.Architecture, "unknown"))
+			r.Model, cmp.Or(identifierOf(r.Info.Get("pipeline_tag")), "nothing"), cmp.Or(m.Architecture, "unknown"))
 	}
 	return m, nil
 }

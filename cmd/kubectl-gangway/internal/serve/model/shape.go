@@ -113,7 +113,7 @@ func shapeOf(config gjson.Result) Shape {
 		Context:     number(text, "max_position_embeddings", "max_seq_len", "n_positions", "seq_length", "max_target_positions"),
 		HasVision:   config.Get("vision_config").IsObject() || config.Get("vision_encoder").IsObject(),
 		IsQuantized: quantization.IsObject(),
-		Support:     supportOf(name(config.Get("architectures.0"))),
+		Support:     supportOf(identifierOf(config.Get("architectures.0"))),
 	}
 	layers := number(text, "num_hidden_layers", "n_layers", "n_layer", "num_layers", "decoder_layers", "layers_block_type.#")
 	heads := number(text, "num_attention_heads", "n_heads", "n_head", "decoder_attention_heads")

@@ -18,7 +18,7 @@ func weightBytes(r *hub.Repository) float64 {
 	return parameterBytes(r)
 }
 
-func lacksWeights(r *hub.Repository) error {
+func noWeightsError(r *hub.Repository) error {
 	return fmt.Errorf("%s has no safetensors or PyTorch weights in its root directory: use a repository that does", r.Model)
 }
 

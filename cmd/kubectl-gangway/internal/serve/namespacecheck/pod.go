@@ -37,7 +37,7 @@ func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *w
 		if err != nil {
 			return pod, err
 		}
-		concede(ctx, dryRun, &pod)
+		adjustForLimitRanges(ctx, dryRun, &pod)
 	}
 	return pod, nil
 }
@@ -46,7 +46,7 @@ func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *w
 // satisfy the LimitRanges. A quota error means that the Pod has passed them, because the API server checks quotas last.
 // After any other error, for example if the user may not create Pods, the disk space for the weights is unknown and is
 // omitted.
-func concede(ctx context.Context, dryRun client.Client, pod *corev1.Pod) {
+func adjustForLimitRanges(ctx context.Context, dryRun client.Client, pod *corev1.Pod) {
 	err := initcontainer.UntilAdmitted(pod, func(pod *corev1.Pod) error { return dryRun.Create(ctx, pod.DeepCopy()) })
 	if err != nil && !capacity.IsQuotaRefusal(err.Error()) {
 		initcontainer.RemoveConcessions(&pod.Spec)

@@ -19,24 +19,24 @@ import (
 // their image volume. It relies on Gangway's webhook, which dry-runs a Pod even if the user may not create Pods, and
 // reports a rejection as a warning.
 func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, change Change) (unchecked string, _ error) {
-	var heard warnings
-	c, err := newDryRunClient(config, c, &heard)
+	var received warnings
+	c, err := newDryRunClient(config, c, &received)
 	if err != nil {
 		return "", err
 	}
 	for range change.Attempts {
-		heard = nil
-		if err := tryModel(ctx, c, change); err != nil {
+		received = nil
+		if err := dryRunModel(ctx, c, change); err != nil {
 			return "", fmt.Errorf("check the model's Pods in a dry run: %w", err)
 		}
-		if why := heard.of("pod-rejected"); why != "" && !mayPass(why, change) {
-			return "", &Refusal{change.Model.Namespace, why, wayPast(why)}
+		if why := received.detailOf("pod-rejected"); why != "" && !mayBeTemporary(why, change) {
+			return "", &Refusal{change.Model.Namespace, why, remedyFor(why)}
 		}
-		if dropsImageVolume(ctx, c, change.Model, heard) {
+		if dropsImageVolume(ctx, c, change.Model, received) {
 			return "", &Refusal{change.Model.Namespace, "the cluster does not support image volumes", "enable the ImageVolume feature gate, " +
 				"or copy the weights to a bucket or a claim"}
 		}
-		unchecked = heard.of("pod-not-checked")
+		unchecked = received.detailOf("pod-not-checked")
 		if !poddryrun.IsTimeout(unchecked) {
 			break
 		}
@@ -46,7 +46,7 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 
 // dryRunModel submits the model to the dry-run client c as a new object, even if it already exists, because the webhook
 // checks only templates that differ from the stored ones.
-func tryModel(ctx context.Context, c client.Client, change Change) error {
+func dryRunModel(ctx context.Context, c client.Client, change Change) error {
 	ms := initcontainer.WithExpectedBytes(change.Model, change.FileBytes)
 	ms.ResourceVersion, ms.UID = "", ""
 	// The API server detects a name conflict only after admission has run.
@@ -55,12 +55,12 @@ func tryModel(ctx context.Context, c client.Client, change Change) error {
 
 // mayBeTemporary reports whether a Pod's rejection may be due to quota that other Pods are about to release.
 // Quotas.check decides these cases instead.
-func mayPass(why string, change Change) bool {
+func mayBeTemporary(why string, change Change) bool {
 	return (change.Exists || UsesSwapping(change.Model)) && (capacity.IsQuotaRefusal(why) || poddryrun.IsHidden(why))
 }
 
 // remedyFor returns advice for a rejected Pod, based on keywords in the API server's message or in a resource name.
-func wayPast(why string) string {
+func remedyFor(why string) string {
 	has := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(why, word) })
 	}
@@ -91,7 +91,7 @@ func (w *warnings) HandleWarningHeader(_ int, _, text string) { *w = append(*w, 
 
 // detailOf returns the details of the warning from the given webhook rule, which follow the rule's requirement in the
 // text. It returns "" if the rule did not warn.
-func (w *warnings) of(ruleID string) string {
+func (w *warnings) detailOf(ruleID string) string {
 	rules := validating.Rules()
 	rule := rules[slices.IndexFunc(rules, func(r validating.Rule) bool { return r.ID == ruleID })]
 	for _, text := range *w {

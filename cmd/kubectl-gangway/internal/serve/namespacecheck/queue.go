@@ -16,20 +16,20 @@ import (
 // the manager knows whether it submits Pods to Kueue, and it does not repeat its warnings for an unchanged model. c
 // must be a client for config.
 func QueueWarnings(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
-	return QueueWarningsOf(config, c, func(dryRun client.Client) error { return tryModel(ctx, dryRun, Change{Model: ms.DeepCopy()}) })
+	return QueueWarningsOf(config, c, func(dryRun client.Client) error { return dryRunModel(ctx, dryRun, Change{Model: ms.DeepCopy()}) })
 }
 
 // QueueWarningsOf calls write with a dry-run client, and returns the admission warnings that mention Kueue.
 func QueueWarningsOf(config *rest.Config, c client.Client, write func(dryRun client.Client) error) (texts []string, _ error) {
-	var heard warnings
-	c, err := newDryRunClient(config, c, &heard)
+	var received warnings
+	c, err := newDryRunClient(config, c, &received)
 	if err != nil {
 		return nil, err
 	}
 	if err := write(c); err != nil {
 		return nil, fmt.Errorf("check the model's queue in a dry run: %w", err)
 	}
-	for _, text := range heard {
+	for _, text := range received {
 		if strings.Contains(text, "Kueue") || strings.Contains(text, kueue.Prefix) {
 			texts = append(texts, strings.TrimPrefix(text, "metadata.labels["+kueue.LabelQueue+"]: "))
 		}

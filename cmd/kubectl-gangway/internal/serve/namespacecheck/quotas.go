@@ -52,7 +52,7 @@ func (q Quotas) check(change Change) error {
 		}
 		if e.IsOver() {
 			why := fmt.Sprintf("%s, and %s would need %s", e, words.Count(count, "Pod"), capacity.Format(e.Resource, e.Needed))
-			return &Refusal{ms.Namespace, why, "ask for a higher quota, or " + wayPast(string(e.Key))}
+			return &Refusal{ms.Namespace, why, "ask for a higher quota, or " + remedyFor(string(e.Key))}
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ import (
 // dropsImageVolume reports whether the API server would drop the model's image volume from its Pods, as Kubernetes does
 // by default up to 1.34. It dry-runs a PodTemplate, which is not subject to the webhook's timeout. If that fails, for
 // example because the user may not create PodTemplates, it relies on the webhook's warnings.
-func dropsImageVolume(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing, heard warnings) bool {
+func dropsImageVolume(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing, received warnings) bool {
 	isImage := func(v corev1.Volume) bool { return v.Image != nil }
 	if !slices.ContainsFunc(podOf(ms).Volumes, isImage) {
 		return false
@@ -24,7 +24,7 @@ func dropsImageVolume(ctx context.Context, c client.Client, ms *workloadv1alpha1
 		Template:   corev1.PodTemplateSpec{Spec: *podOf(ms).DeepCopy()},
 	}
 	if c.Create(ctx, probe, client.DryRunAll) != nil {
-		return heard.of("field-dropped") != ""
+		return received.detailOf("field-dropped") != ""
 	}
 	return !slices.ContainsFunc(probe.Template.Spec.Volumes, isImage)
 }

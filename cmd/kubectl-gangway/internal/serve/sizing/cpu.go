@@ -38,16 +38,16 @@ type CPU struct {
 
 // FitCPU estimates the memory that a model needs without a GPU, and returns an error if no eligible node has that much.
 // The check is skipped if no eligible node is known.
-func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (CPU, error) {
-	l := Layout{Tensor: 1, Settings: wish.Settings}
-	c, tokens := l.Cache(m), limited(m, cmp.Or(wish.Context, cpuContext))
+func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, constraints Constraints) (CPU, error) {
+	l := Layout{Tensor: 1, Settings: constraints.Settings}
+	c, tokens := l.Cache(m), capToContext(m, cmp.Or(constraints.Context, cpuContext))
 	bytes := c.RequestBytes(tokens, cpuTokensInFlight) + l.draftCache(m, tokens) + l.stateBytes(m) + c.BlockBytes()
-	cache, weights := max(math.Ceil(cmp.Or(wish.Settings.CacheBytes, bytes)/GiB), 1), math.Ceil((wish.Settings.weights(m)+DraftBytes(m))/GiB)
+	cache, weights := max(math.Ceil(cmp.Or(constraints.Settings.CacheBytes, bytes)/GiB), 1), math.Ceil((constraints.Settings.weights(m)+DraftBytes(m))/GiB)
 	total, largest := weights+cache+processGiB, 0.0
 	cpu := CPU{CacheGiB: int(cache), TotalGiB: int(total), Sequences: l.sequences(c, cache*GiB, cpuSequences)}
 	if h.Queue != nil {
 		var err error
-		if cpu.Assignments, cpu.Terms, err = h.placeCPUInQueue(nodes, total*GiB); err != nil {
+		if cpu.Assignments, cpu.Terms, err = h.chooseCPUFlavors(nodes, total*GiB); err != nil {
 			return CPU{}, err
 		}
 	}

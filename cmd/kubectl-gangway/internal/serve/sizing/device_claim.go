@@ -64,17 +64,17 @@ func (p Pool) DevicesInUse(node string) int {
 
 // deviceClaim returns a DRA claim that selects a pool's devices, and a node affinity term that excludes unsuitable
 // nodes whose devices also match the claim.
-func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
+func (f nodeFinder) deviceClaim(p Pool) (DeviceClaim, gpulabels.Term) {
 	c := DeviceClaim{Class: p.Claim.Class, HasSeveralProducts: slices.ContainsFunc(p.kinds, func(k *nodeKind) bool { return k.product != p.kinds[0].product })}
-	inClass, _ := s.Devices.Select(c.Class, nil) // The class may be unknown if the nodes do not exist yet.
+	inClass, _ := f.Devices.Select(c.Class, nil) // The class may be unknown if the nodes do not exist yet.
 	if p.IsAssumed {
-		c.Selector = strings.Join(s.assumedConditions(p, inClass), and)
+		c.Selector = strings.Join(f.assumedConditions(p, inClass), and)
 		return c, nil
 	}
 	var alternatives []string
 	for _, k := range p.kinds {
 		least := p.LeastMiB
-		if s.Earlier.IsOldRelease {
+		if f.Earlier.IsOldRelease {
 			least = k.gpu.MiB
 		}
 		alternatives = append(alternatives, strings.Join(k.conditions(inClass, least), and))
@@ -83,11 +83,11 @@ func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
 	if len(alternatives) > 1 {
 		c.Selector = "((" + strings.Join(alternatives, ") ||\n(") + "))"
 	}
-	matched := s.matchedOffers(p)
-	c.Selector = strings.Join(append([]string{c.Selector}, s.exclusions(p, matched, inClass)...), and)
-	oldDriver, term := s.withoutObstacles(p, matched)
+	matched := f.matchedOffers(p)
+	c.Selector = strings.Join(append([]string{c.Selector}, f.exclusions(p, matched, inClass)...), and)
+	oldDriver, term := f.withoutObstacles(p, matched)
 	if oldDriver > 0 {
-		hasDriver := guard(inClass, attributes, "driverVersion", func(d *dra.Device) bool { return d.DriverVersion() == "" })
+		hasDriver := existenceCheck(inClass, attributes, "driverVersion", func(d *dra.Device) bool { return d.DriverVersion() == "" })
 		c.Selector += fmt.Sprintf("%s%s%s.driverVersion.major() > %d", and, hasDriver, attributes, oldDriver)
 	}
 	return c, term
@@ -96,10 +96,10 @@ func (s nodeFinder) claim(p Pool) (DeviceClaim, gpulabels.Term) {
 // conditions returns the CEL conditions that select this kind of GPU. Text from ResourceSlices is quoted
 // with %+q, whose escapes mean the same in CEL.
 func (k *nodeKind) conditions(inClass []*dra.Device, leastMiB int) []string {
-	hasProduct := guard(inClass, attributes, "productName", func(d *dra.Device) bool { return d.Product() == "" })
+	hasProduct := existenceCheck(inClass, attributes, "productName", func(d *dra.Device) bool { return d.Product() == "" })
 	all := []string{fmt.Sprintf("%s%s.productName == %+q", hasProduct, attributes, k.product)}
 	if k.profile != "" {
-		hasProfile := guard(inClass, attributes, "profile", func(d *dra.Device) bool { return d.Profile() == "" })
+		hasProfile := existenceCheck(inClass, attributes, "profile", func(d *dra.Device) bool { return d.Profile() == "" })
 		all = append(all, fmt.Sprintf("%s%s.profile == %+q", hasProfile, attributes, k.profile))
 	}
 	if k.gpu.MiB > 0 {
@@ -116,8 +116,8 @@ func (p Pool) IsNamedIn(selector string) bool {
 }
 
 // matchedOffers returns all offers that match the pool's CEL conditions, including offers that do not belong to the pool.
-func (s nodeFinder) matchedOffers(p Pool) []offer {
-	return slices.DeleteFunc(s.deviceOffers(s.nodes), func(o offer) bool {
+func (f nodeFinder) matchedOffers(p Pool) []offer {
+	return slices.DeleteFunc(f.deviceOffers(f.nodes), func(o offer) bool {
 		return !slices.ContainsFunc(p.kinds, func(k *nodeKind) bool {
 			return k.class == o.class && k.product == o.product && k.profile == o.profile && (k.gpu.MiB == 0 || p.LeastMiB <= o.gpu.MiB)
 		})
@@ -126,7 +126,7 @@ func (s nodeFinder) matchedOffers(p Pool) []offer {
 
 // exclusions returns CEL conditions that exclude the matched devices that are shared or in MIG mode. A node can have such devices next
 // to suitable ones, so a node affinity is not enough.
-func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (all []string) {
+func (f nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (all []string) {
 	// The API server rejects this field unless the consumable capacity feature is enabled. A shared device is the only
 	// evidence that it is enabled.
 	if !p.kinds[0].isShared && slices.ContainsFunc(matched, func(o offer) bool { return o.isShared }) {
@@ -143,7 +143,7 @@ func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (
 	}
 	if len(uuids) > 0 {
 		slices.Sort(uuids)
-		hasUUID := guard(inClass, attributes, "uuid", func(d *dra.Device) bool { return d.UUID() == "" })
+		hasUUID := existenceCheck(inClass, attributes, "uuid", func(d *dra.Device) bool { return d.UUID() == "" })
 		all = append(all, fmt.Sprintf("%s!(%s.uuid in [%s])", hasUUID, attributes, strings.Join(uuids, ", ")))
 	}
 	return all
@@ -151,23 +151,23 @@ func (s nodeFinder) exclusions(p Pool, matched []offer, inClass []*dra.Device) (
 
 // assumedConditions returns the CEL conditions for nodes that do not exist yet. They select GPUs by memory and compute
 // capability, because the product is unknown.
-func (s nodeFinder) assumedConditions(p Pool, inClass []*dra.Device) []string {
+func (f nodeFinder) assumedConditions(p Pool, inClass []*dra.Device) []string {
 	all := []string{memoryCondition(inClass, p.LeastMiB)}
-	if s.needs.Capability > leastCapability && !p.LacksKernels {
-		hasCapability := guard(inClass, attributes, "cudaComputeCapability", func(d *dra.Device) bool { return d.ComputeCapability() == "" })
-		all = append(all, fmt.Sprintf(`%s%s.cudaComputeCapability.compareTo(semver("%.1f.0")) >= 0`, hasCapability, attributes, s.needs.Capability))
+	if f.needs.Capability > leastCapability && !p.LacksKernels {
+		hasCapability := existenceCheck(inClass, attributes, "cudaComputeCapability", func(d *dra.Device) bool { return d.ComputeCapability() == "" })
+		all = append(all, fmt.Sprintf(`%s%s.cudaComputeCapability.compareTo(semver("%.1f.0")) >= 0`, hasCapability, attributes, f.needs.Capability))
 	}
 	return all
 }
 
 func memoryCondition(inClass []*dra.Device, leastMiB int) string {
-	hasMemory := guard(inClass, capacities, "memory", func(d *dra.Device) bool { return d.Memory() == 0 })
+	hasMemory := existenceCheck(inClass, capacities, "memory", func(d *dra.Device) bool { return d.Memory() == 0 })
 	return fmt.Sprintf(`%s%s.memory.compareTo(quantity("%dMi")) >= 0`, hasMemory, capacities, leastMiB)
 }
 
 // existenceCheck returns a CEL prefix that checks whether a field exists, or "" if all devices have the field. Reading
 // a missing field is an error, and the scheduler gives up on a Pod if its selector fails for any device.
-func guard(inClass []*dra.Device, parent, field string, lacksField func(*dra.Device) bool) string {
+func existenceCheck(inClass []*dra.Device, parent, field string, lacksField func(*dra.Device) bool) string {
 	if !slices.ContainsFunc(inClass, lacksField) {
 		return ""
 	}
@@ -178,7 +178,7 @@ func guard(inClass []*dra.Device, parent, field string, lacksField func(*dra.Dev
 // in MIG mode. It prefers excluding by driver version to excluding by labels, because the claim's selector then also
 // covers nodes that are added later. oldDriver is the newest major driver version to exclude, or 0, and term excludes
 // the remaining nodes by label.
-func (s nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
+func (f nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
 	pool := &nodeKind{}
 	for _, k := range p.kinds {
 		pool.nodes = append(pool.nodes, k.nodes...)
@@ -188,7 +188,7 @@ func (s nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, te
 		leastDriver = min(leastDriver, gpulabels.Driver(node))
 	}
 	for _, o := range matched {
-		hasObstacle := s.avoids(o.resource, o.node)
+		hasObstacle := f.avoids(o.resource, o.node)
 		switch driver := gpulabels.Driver(o.node); {
 		case o.isInMIGMode && gpulabels.IsInMIGMode(o.real) && term.Admits(o.real):
 			term = pool.excluding(o.real, term, []string{gpulabels.MIGConfig})

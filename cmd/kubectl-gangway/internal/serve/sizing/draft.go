@@ -33,7 +33,7 @@ func (l Layout) draftCache(m *model.Model, tokens int) float64 {
 	if m.Draft == nil || !m.Draft.Shape.IsKnown() {
 		return unknownCacheShare * l.draftWeights(m)
 	}
-	bytes := m.DraftCache(l.Tensor, l.Settings.Precision).RequestBytes(limited(m, tokens), l.TokensInFlight())
+	bytes := m.DraftCache(l.Tensor, l.Settings.Precision).RequestBytes(capToContext(m, tokens), l.TokensInFlight())
 	switch {
 	case !m.Shape.IsKnown():
 		return bytes
@@ -46,14 +46,14 @@ func (l Layout) draftCache(m *model.Model, tokens int) float64 {
 // withoutAddedStages returns a fitting layout that uses no more nodes or pipeline stages than the model would need
 // without speculative decoding, even if it has a smaller cache than best. It returns best if there is no such layout.
 // Speculative decoding is meant to lower latency, and a pipeline would cancel that gain.
-func (w Constraints) withoutAddedStages(m *model.Model, candidates []Layout, best Layout) Layout {
-	plain, fits := w.firstFit(m.WithoutSpeculation(), candidates)
+func (c Constraints) withoutAddedStages(m *model.Model, candidates []Layout, best Layout) Layout {
+	plain, fits := c.firstFit(m.WithoutSpeculation(), candidates)
 	addsStages := func(l Layout) bool { return l.Nodes > plain.Nodes || l.Pipeline > plain.Pipeline }
 	if !fits || !addsStages(best) {
 		return best
 	}
-	compact := slices.DeleteFunc(slices.Clone(candidates), func(l Layout) bool { return addsStages(l) || w.compareFlaws(l, best) > 0 })
-	if l, fits := w.firstFit(m, compact); fits {
+	compact := slices.DeleteFunc(slices.Clone(candidates), func(l Layout) bool { return addsStages(l) || c.compareFlaws(l, best) > 0 })
+	if l, fits := c.firstFit(m, compact); fits {
 		return l
 	}
 	return best

@@ -57,49 +57,49 @@ type Constraints struct {
 
 // Fit returns the smallest of the most suitable layouts that fit the model. If the user has set the number of GPUs, Fit
 // returns a layout even if the model does not fit, because engine flags can save memory.
-func Fit(m *model.Model, pools []Pool, wish Constraints) (Layout, error) {
-	candidates := layouts(m, pools, wish)
-	if len(candidates) == 0 && wish.ExpertParallel {
+func Fit(m *model.Model, pools []Pool, constraints Constraints) (Layout, error) {
+	candidates := layouts(m, pools, constraints)
+	if len(candidates) == 0 && constraints.ExpertParallel {
 		return Layout{}, fmt.Errorf("the nodes cannot provide multiple GPUs for one replica that evenly divide its %s, because %s: "+
 			"change or omit --gpus, --nodes and --expert-parallel",
 			describeExperts(m), describe(slices.MaxFunc(pools, compareTotals)))
 	}
-	if len(candidates) == 0 && wish.NoPipeline != "" && wish.GPUs+wish.Nodes > 0 {
+	if len(candidates) == 0 && constraints.NoPipeline != "" && constraints.GPUs+constraints.Nodes > 0 {
 		return Layout{}, fmt.Errorf("%s cannot run on %s, because %s, "+
 			"its attention heads must be divided evenly, and %s: change or omit --gpus and --nodes",
-			m.Model, wish, wish.NoPipeline, describe(slices.MaxFunc(pools, compareTotals)))
+			m.Model, constraints, constraints.NoPipeline, describe(slices.MaxFunc(pools, compareTotals)))
 	}
 	if len(candidates) == 0 {
 		return Layout{}, fmt.Errorf("the nodes cannot provide %s for one replica in an even split, because %s: change or omit --gpus, --nodes and the parallel sizes",
-			wish, describe(slices.MaxFunc(pools, compareTotals)))
+			constraints, describe(slices.MaxFunc(pools, compareTotals)))
 	}
-	if l, fits := wish.firstFit(m, candidates); fits {
-		return wish.withoutAddedStages(m, candidates, l), nil
+	if l, fits := constraints.firstFit(m, candidates); fits {
+		return constraints.withoutAddedStages(m, candidates, l), nil
 	}
 	largest := slices.MaxFunc(candidates, func(a, b Layout) int {
 		return cmp.Compare(a.usable(m)*float64(a.GPUs), b.usable(m)*float64(b.GPUs))
 	})
-	if wish.GPUs > 0 {
+	if constraints.GPUs > 0 {
 		return largest, nil
 	}
 	lower := "--context-length"
 	if m.Speculation.ExtraStates > 0 && largest.Cache(m).HasState() {
 		lower += " or number of speculative tokens"
 	}
-	if wish.Settings.Sequences > 0 && largest.Cache(m).HasState() {
+	if constraints.Settings.Sequences > 0 && largest.Cache(m).HasState() {
 		lower += " or number of sequences"
 	}
 	return Layout{}, fmt.Errorf("%s does not fit: %s, and %s; use a quantized or smaller model, a lower %s, or more nodes, or override the estimate with --gpus",
-		m.Model, largest.Arithmetic(m, cmp.Or(wish.Context, leastContext)), describe(largest.Pool), lower)
+		m.Model, largest.Arithmetic(m, cmp.Or(constraints.Context, leastContext)), describe(largest.Pool), lower)
 }
 
 // firstFit returns the first candidate that fits the user's context window. If the user has not set one, it tries
 // usefulContext and then leastContext. Speculative tokens multiply each request's recurrent state, so as a last resort,
 // a model that uses them may run fewer concurrent requests instead of being rejected.
-func (w Constraints) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool) {
+func (c Constraints) firstFit(m *model.Model, candidates []Layout) (_ Layout, fits bool) {
 	contexts, fewSequences := []int{usefulContext, leastContext}, []bool{false}
-	if w.Context > 0 {
-		contexts = []int{w.Context}
+	if c.Context > 0 {
+		contexts = []int{c.Context}
 	}
 	if m.Speculation.ExtraStates > 0 {
 		fewSequences = append(fewSequences, true)
@@ -118,38 +118,38 @@ func (w Constraints) firstFit(m *model.Model, candidates []Layout) (_ Layout, fi
 }
 
 // layouts returns all layouts that the pools and the user's constraints allow, in order of preference.
-func layouts(m *model.Model, pools []Pool, wish Constraints) (all []Layout) {
+func layouts(m *model.Model, pools []Pool, constraints Constraints) (all []Layout) {
 	for _, pool := range pools {
 		for nodes := 1; nodes <= pool.Nodes; nodes++ {
 			for each := 1; each <= pool.GPUsPerNode; each++ {
 				// A multi-node replica uses whole nodes, unless the user has set the node count. Part of a node must be
 				// a power of two, because odd counts would leave GPUs that no other model can use.
-				isUsual := each == pool.GPUsPerNode || (nodes == 1 || wish.Nodes > 0) && each&(each-1) == 0
-				isWished := wish.GPUs == nodes*each || wish.GPUs == 0 && isUsual
-				if !isWished || cmp.Or(wish.Nodes, nodes) != nodes {
+				isUsual := each == pool.GPUsPerNode || (nodes == 1 || constraints.Nodes > 0) && each&(each-1) == 0
+				isRequested := constraints.GPUs == nodes*each || constraints.GPUs == 0 && isUsual
+				if !isRequested || cmp.Or(constraints.Nodes, nodes) != nodes {
 					continue
 				}
-				if l, isOffered := wish.divide(m, pool, nodes, each).withAssignments(); isOffered {
+				if l, isOffered := constraints.divide(m, pool, nodes, each).withAssignments(); isOffered {
 					all = append(all, l)
 				}
 			}
 		}
 	}
 	all = slices.DeleteFunc(all, func(l Layout) bool { return !l.isAccepted(m) })
-	slices.SortStableFunc(all, wish.prefer)
+	slices.SortStableFunc(all, constraints.compareLayouts)
 	return all
 }
 
 // divide chooses the parallel sizes for a replica with the given nodes and GPUs per node. By default, tensor
 // parallelism stays within a node, where the interconnect is fast, and pipeline parallelism covers the remaining GPUs.
-func (w Constraints) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
-	l := Layout{Pool: pool, Nodes: nodes, GPUs: nodes * gpusOfNode, Tensor: 1, Pipeline: 1, Data: 1, Settings: w.Settings}
+func (c Constraints) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
+	l := Layout{Pool: pool, Nodes: nodes, GPUs: nodes * gpusOfNode, Tensor: 1, Pipeline: 1, Data: 1, Settings: c.Settings}
 	switch {
-	case w.Settings.Tensor > 0:
-		l.Tensor, l.Pipeline, l.Data = w.Settings.Tensor, w.Settings.Pipeline, w.Settings.Data
-	case w.ExpertParallel:
+	case c.Settings.Tensor > 0:
+		l.Tensor, l.Pipeline, l.Data = c.Settings.Tensor, c.Settings.Pipeline, c.Settings.Data
+	case c.ExpertParallel:
 		l.Data, l.IsExpertParallel, l.Settings.CopiesExperts = l.GPUs, true, false
-	case w.NoPipeline != "":
+	case c.NoPipeline != "":
 		l.Tensor = l.GPUs
 	default:
 		l.Tensor = gpusOfNode
@@ -173,14 +173,14 @@ func (l Layout) isAccepted(m *model.Model) bool {
 	return m.Divides(l.Tensor) && (!m.Shape.IsKnown() || l.Pipeline <= m.Shape.Layers)
 }
 
-func (w Constraints) String() string {
+func (c Constraints) String() string {
 	switch {
-	case w.Nodes == 0:
-		return words.Count(w.GPUs, "GPU")
-	case w.GPUs == 0:
-		return words.Count(w.Nodes, "node")
+	case c.Nodes == 0:
+		return words.Count(c.GPUs, "GPU")
+	case c.GPUs == 0:
+		return words.Count(c.Nodes, "node")
 	}
-	return words.Count(w.GPUs, "GPU") + " on " + words.Count(w.Nodes, "node")
+	return words.Count(c.GPUs, "GPU") + " on " + words.Count(c.Nodes, "node")
 }
 
 func compareTotals(a, b Pool) int { return cmp.Compare(a.Nodes*a.GPUsPerNode, b.Nodes*b.GPUsPerNode) }

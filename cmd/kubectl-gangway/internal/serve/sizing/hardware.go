@@ -119,7 +119,7 @@ func (h Hardware) untolerated(node *corev1.Node) string {
 func isForGPUs(taint corev1.Taint) bool { return VendorOf(corev1.ResourceName(taint.Key)) != "" }
 
 // acceptsPods reports whether a node accepts new Pods: it is Ready, and neither cordoned nor about to be removed.
-func isOpen(node *corev1.Node) bool {
+func acceptsPods(node *corev1.Node) bool {
 	isClosing := func(taint corev1.Taint) bool {
 		// The not-ready taint is ignored, because it only mirrors the node's Ready condition.
 		return capacity.IsTransientTaint(taint.Key) && taint.Key != corev1.TaintNodeNotReady && taint.Effect != corev1.TaintEffectPreferNoSchedule

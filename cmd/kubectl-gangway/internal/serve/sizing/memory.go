@@ -75,12 +75,12 @@ func (s Settings) weights(m *model.Model) float64 {
 // memory breaks down the bytes that a layout needs on its fullest GPU.
 type memory struct{ weights, cache, engine float64 }
 
-func (n memory) total() float64 { return n.weights + n.cache + n.engine }
+func (m memory) total() float64 { return m.weights + m.cache + m.engine }
 
 // FitsRequest reports whether the layout has enough memory for a request with the given number of tokens, capped at the
 // model's context window.
 func (l Layout) FitsRequest(m *model.Model, tokens int) bool {
-	return l.needs(m, tokens).cache <= l.room(m)
+	return l.needs(m, tokens).cache <= l.cacheCapacity(m)
 }
 
 // Context returns the length in tokens of the longest request that fits the layout, or 0 if the model's dimensions are
@@ -101,13 +101,13 @@ func (l Layout) Sequences(m *model.Model) int {
 	if !m.Shape.IsKnown() && m.Shape.Support.HasState {
 		return unknownSequences
 	}
-	return l.sequences(l.Cache(m), l.room(m)/l.stageShare(m), l.DefaultSequences())
+	return l.sequences(l.Cache(m), l.cacheCapacity(m)/l.stageShare(m), l.DefaultSequences())
 }
 
 // startsWith reports whether vLLM can start with the given number of sequences. It exits at startup unless the KV cache
 // has at least one block for each sequence.
 func (l Layout) startsWith(m *model.Model, sequences int) bool {
-	return !m.Shape.IsKnown() || float64(sequences)*l.Cache(m).BlockBytes()*l.stageShare(m) <= l.room(m)
+	return !m.Shape.IsKnown() || float64(sequences)*l.Cache(m).BlockBytes()*l.stageShare(m) <= l.cacheCapacity(m)
 }
 
 // DefaultSequences returns vLLM's default --max-num-seqs for the layout's GPUs.
@@ -179,7 +179,7 @@ func (l Layout) usable(m *model.Model) float64 {
 
 // cacheCapacity returns the bytes available for the KV cache on the fullest GPU. It is negative if the engine cannot
 // start at all.
-func (l Layout) room(m *model.Model) float64 {
+func (l Layout) cacheCapacity(m *model.Model) float64 {
 	left := l.usable(m) - l.weights(m) - l.engine(m)
 	if fixed := l.Settings.CacheBytes; fixed > 0 && fixed <= left {
 		return fixed
@@ -194,7 +194,7 @@ func (l Layout) needs(m *model.Model, tokens int) memory {
 		return n
 	}
 	c := l.Cache(m)
-	n.cache += (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves one block.
+	n.cache += (c.RequestBytes(capToContext(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves one block.
 	return n
 }
 
@@ -256,12 +256,14 @@ func (l Layout) stageShare(m *model.Model) float64 {
 	return math.Ceil(group*l.layerShare(m)-tolerance) / group
 }
 
-func limited(m *model.Model, tokens int) int { return min(tokens, cmp.Or(m.Shape.Context, tokens)) }
+func capToContext(m *model.Model, tokens int) int {
+	return min(tokens, cmp.Or(m.Shape.Context, tokens))
+}
 
 // Arithmetic explains the memory estimate to the user as a sum, for a request with the given number of tokens, or
 // usefulContext if tokens is 0. It counts every GPU as if it were the fullest.
 func (l Layout) Arithmetic(m *model.Model, tokens int) string {
-	tokens = limited(m, cmp.Or(tokens, usefulContext))
+	tokens = capToContext(m, cmp.Or(tokens, usefulContext))
 	n, fixed := l.needs(m, tokens), l.Settings.CacheBytes
 	all := func(bytes float64) string { return Size(bytes * float64(l.ranks())) }
 	ofCache := fmt.Sprintf("of KV cache for %d tokens", tokens)

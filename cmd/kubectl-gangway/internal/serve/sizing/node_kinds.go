@@ -66,19 +66,19 @@ func NeedsOf(m *model.Model) model.Needs {
 
 // kinds groups the GPU nodes that the user's flags allow into kinds, in ascending order of GPU memory. If it skipped
 // nodes that the user could make usable, for example with a flag, hint explains how.
-func (s nodeFinder) kinds() (kinds []*nodeKind, hint error) {
+func (f nodeFinder) kinds() (kinds []*nodeKind, hint error) {
 	byKey := map[string][]*nodeKind{}
-	offers := s.Earlier.restore(s.offers(s.nodes))
+	offers := f.Earlier.restore(f.offers(f.nodes))
 	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
 	for _, o := range offers {
 		k := kindOf(o)
-		switch isOffered, taint := s.offeredByQueue(o); {
-		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < gpulabels.MinReportedMemoryFraction*s.GPUMemory, s.avoids(o.resource, o.node):
+		switch isOffered, taint := f.offeredByQueue(o); {
+		case !isOffered, k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < gpulabels.MinReportedMemoryFraction*f.GPUMemory, f.avoids(o.resource, o.node):
 		case taint != "":
 			hint = fmt.Errorf("the GPU nodes have taints, such as %s on %s: add --tolerate=%[1]s if you are allowed to use these nodes", taint, o.node.Name)
 		case o.isInMIGMode:
 			hint = cmp.Or(hint, fmt.Errorf("node %s offers whole GPUs that are in MIG mode, which an engine cannot use: %s", o.node.Name, MIGModeFix))
-		case k.gpu.MiB == 0 && s.GPUMemory == 0:
+		case k.gpu.MiB == 0 && f.GPUMemory == 0:
 			source := "labels"
 			if k.class != "" {
 				source = "ResourceSlices"
@@ -148,9 +148,9 @@ func (k *nodeKind) key() string {
 
 // memoryOf returns the memory of one GPU that is available to an engine, as reported by the nodes or else specified by
 // the user. Under MPS, that is one Pod's portion, unless the user has set the engine's memory fraction.
-func (s nodeFinder) memoryOf(k *nodeKind) float64 {
-	memory := cmp.Or(float64(k.gpu.MiB)*mib, s.GPUMemory)
-	if k.gpu.Sharing == gpulabels.MPS && !s.HasOwnShare {
+func (f nodeFinder) memoryOf(k *nodeKind) float64 {
+	memory := cmp.Or(float64(k.gpu.MiB)*mib, f.GPUMemory)
+	if k.gpu.Sharing == gpulabels.MPS && !f.HasOwnShare {
 		return memory / float64(max(1, k.gpu.Shares))
 	}
 	return memory
@@ -158,17 +158,17 @@ func (s nodeFinder) memoryOf(k *nodeKind) float64 {
 
 // lacksKernels reports whether a GPU is too old for the model's kernels. It returns false if the GPU's compute
 // capability is unknown.
-func (s nodeFinder) lacksKernels(gpu gpulabels.GPU) bool {
-	return gpu.Capability > 0 && gpu.Capability < s.needs.Capability
+func (f nodeFinder) lacksKernels(gpu gpulabels.GPU) bool {
+	return gpu.Capability > 0 && gpu.Capability < f.needs.Capability
 }
 
 // mayLackKernels reports whether an NVIDIA GPU with an unknown compute capability might be too old for the model.
-func (s nodeFinder) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
+func (f nodeFinder) mayLackKernels(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
 	certain := leastCapability
-	if cmp.Or(float64(gpu.MiB)*mib, s.GPUMemory) > largestOutdated {
+	if cmp.Or(float64(gpu.MiB)*mib, f.GPUMemory) > largestOutdated {
 		certain = modernCapability
 	}
-	return s.needs.Capability > certain && VendorOf(resource) == NVIDIA && gpu.Capability == 0
+	return f.needs.Capability > certain && VendorOf(resource) == NVIDIA && gpu.Capability == 0
 }
 
 func isOutdated(gpu gpulabels.GPU) bool {
@@ -177,10 +177,10 @@ func isOutdated(gpu gpulabels.GPU) bool {
 
 // canSubstitute reports whether a Pod that was sized for kind k would run equally well on the other GPU, provided that
 // it has enough memory.
-func (s nodeFinder) canStandIn(other gpulabels.GPU, k *nodeKind) bool {
+func (f nodeFinder) canSubstitute(other gpulabels.GPU, k *nodeKind) bool {
 	for _, hasFlaw := range []func(gpulabels.GPU) bool{
-		s.lacksKernels, isOutdated,
-		func(gpu gpulabels.GPU) bool { return s.isDoubtful(k.resource, gpu) },
+		f.lacksKernels, isOutdated,
+		func(gpu gpulabels.GPU) bool { return f.mayLackKernels(k.resource, gpu) },
 		func(gpu gpulabels.GPU) bool { return gpu.Slice != "" },
 	} {
 		if hasFlaw(other) && !hasFlaw(k.gpu) {

@@ -58,9 +58,9 @@ func (l Layout) GPUCache(m *model.Model, sharesCopies bool) float64 {
 	s := l.Settings
 	isIdentical := m.Shape.HasOnlyLatentAttention() && m.Draft == nil && l.Pipeline == 1 && s.ContextParts <= 1 && s.CacheParts <= 1
 	if sharesCopies && isIdentical {
-		return l.room(m) * math.Ceil(float64(l.Tensor)/float64(l.gpusOfPod()))
+		return l.cacheCapacity(m) * math.Ceil(float64(l.Tensor)/float64(l.gpusOfPod()))
 	}
-	return l.room(m) * l.gpusOfEngine()
+	return l.cacheCapacity(m) * l.gpusOfEngine()
 }
 
 // Engines returns the number of data-parallel ranks, each of which offloads its own cache.

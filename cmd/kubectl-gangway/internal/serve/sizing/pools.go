@@ -38,7 +38,7 @@ type Pool struct {
 	kinds    []*nodeKind
 	hardware *Hardware
 	// schedulableGPUs holds the GPU count of each node that accepts new Pods.
-	open []int
+	schedulableGPUs []int
 }
 
 // Vendor returns NVIDIA or AMD, even if the pool's resource is a slice or a share of a GPU.
@@ -77,10 +77,10 @@ func (p Pool) Taints() (keys []string) {
 // the user's NodeSelector. It considers the nodes' total capacity instead of their free GPUs, so that the choice is
 // repeatable. Nodes with an Obstacle are used only if the other nodes cannot run the model, starting with the obstacle
 // that is easiest to fix.
-func FitNodes(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints) (Layout, []gpulabels.Term, error) {
+func FitNodes(m *model.Model, nodes []corev1.Node, h Hardware, constraints Constraints) (Layout, []gpulabels.Term, error) {
 	for {
-		l, terms, err := newNodeFinder(m, nodes, h).placeInQueue(m, wish)
-		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.FitsRequest(m, cmp.Or(wish.Context, leastContext))
+		l, terms, err := newNodeFinder(m, nodes, h).chooseLayoutInQueue(m, constraints)
+		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.FitsRequest(m, cmp.Or(constraints.Context, leastContext))
 		if canRun || !h.FindsObstacle(nodes) {
 			return l, terms, err
 		}
@@ -88,50 +88,50 @@ func FitNodes(m *model.Model, nodes []corev1.Node, h Hardware, wish Constraints)
 	}
 }
 
-func (s nodeFinder) place(m *model.Model, wish Constraints) (Layout, []gpulabels.Term, error) {
-	kinds, hint := s.kinds()
-	kinds = s.withoutSmallShares(m, kinds, wish)
+func (f nodeFinder) chooseLayout(m *model.Model, constraints Constraints) (Layout, []gpulabels.Term, error) {
+	kinds, hint := f.kinds()
+	kinds = f.withoutSmallShares(m, kinds, constraints)
 	if len(kinds) == 0 && hint != nil {
 		return Layout{}, nil, hint
 	}
-	kinds, err := s.withAssumed(kinds)
+	kinds, err := f.withAssumed(kinds)
 	if err != nil {
 		return Layout{}, nil, err
 	}
-	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool { return s.lacksKernels(k.gpu) })
+	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool { return f.lacksKernels(k.gpu) })
 	if len(capable) > 0 && len(capable) < len(kinds) {
-		kinds, hint = capable, fmt.Errorf("GPUs below compute capability %.1f are excluded because they cannot run the kernels for %s", s.needs.Capability, s.needs.For)
+		kinds, hint = capable, fmt.Errorf("GPUs below compute capability %.1f are excluded because they cannot run the kernels for %s", f.needs.Capability, f.needs.For)
 	}
 	if slices.ContainsFunc(kinds, func(k *nodeKind) bool { return k.gpu.IsPart() }) {
 		hint = cmp.Or(hint, errors.New("GPU slices and shared GPUs cannot be combined"))
 	}
-	l, err := Fit(m, s.pools(kinds), wish)
+	l, err := Fit(m, f.pools(kinds), constraints)
 	switch {
 	case err != nil && hint != nil:
 		return Layout{}, nil, fmt.Errorf("%w; %w", err, hint)
 	case err != nil:
 		return Layout{}, nil, err
 	}
-	l.Pool.LeastMiB = s.leastMiB(m, l, wish)
+	l.Pool.LeastMiB = f.leastMiB(m, l, constraints)
 	if l.Pool.UsesDRA() {
-		claim, term := s.claim(l.Pool)
+		claim, term := f.deviceClaim(l.Pool)
 		l.Pool.Claim = claim
 		return l, []gpulabels.Term{term}, nil
 	}
-	return l, s.selector(l.Pool), nil
+	return l, f.selector(l.Pool), nil
 }
 
 // withoutSmallShares removes the node kinds whose GPUs have the memory that the user specified, but where MPS gives an
 // engine less than that. They are kept only if no other kind remains and the model fits into an MPS share. Otherwise,
 // the user presumably means whole GPUs, which an autoscaler may add.
-func (s nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, wish Constraints) []*nodeKind {
+func (f nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, constraints Constraints) []*nodeKind {
 	large := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool {
-		return k.gpu.MiB > 0 && s.memoryOf(k) < gpulabels.MinReportedMemoryFraction*s.GPUMemory
+		return k.gpu.MiB > 0 && f.memoryOf(k) < gpulabels.MinReportedMemoryFraction*f.GPUMemory
 	})
 	if len(large) > 0 || len(kinds) == 0 {
 		return large
 	}
-	if l, err := Fit(m, s.pools(kinds), wish); err != nil || !l.FitsRequest(m, cmp.Or(wish.Context, leastContext)) {
+	if l, err := Fit(m, f.pools(kinds), constraints); err != nil || !l.FitsRequest(m, cmp.Or(constraints.Context, leastContext)) {
 		return nil
 	}
 	return kinds
@@ -139,10 +139,10 @@ func (s nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, wish C
 
 // withAssumed adds the kinds of nodes that an autoscaler would create, if kinds is empty or a Kueue flavor has no
 // nodes.
-func (s nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
+func (f nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
 	switch {
-	case s.Queue != nil:
-		assumed, whyNone := s.assumeInQueue(len(kinds) > 0)
+	case f.Queue != nil:
+		assumed, whyNone := f.assumeInQueue(len(kinds) > 0)
 		if len(kinds)+len(assumed) == 0 {
 			return nil, whyNone
 		}
@@ -150,7 +150,7 @@ func (s nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
 	case len(kinds) > 0:
 		return kinds, nil
 	}
-	assumed, err := s.assume()
+	assumed, err := f.assume()
 	if err != nil {
 		return nil, err
 	}
@@ -158,8 +158,8 @@ func (s nodeFinder) withAssumed(kinds []*nodeKind) ([]*nodeKind, error) {
 }
 
 // assumedClass returns the DeviceClass of nodes that do not exist yet, or "" if they would use a device plugin.
-func (s nodeFinder) assumedClass() string {
-	if s.assumesDRA(s.nodes) {
+func (f nodeFinder) assumedClass() string {
+	if f.assumesDRA(f.nodes) {
 		return dra.ClassGPU
 	}
 	return ""
@@ -167,23 +167,23 @@ func (s nodeFinder) assumedClass() string {
 
 // assume returns the kind of node that an autoscaler would add. It returns an error unless GPUMemory or the
 // NodeSelector specifies the GPUs' memory, or if the two conflict.
-func (s nodeFinder) assume() (*nodeKind, error) {
-	resource, selector := cmp.Or(s.Resource, NVIDIA), labels.Set(s.NodeSelector)
+func (f nodeFinder) assume() (*nodeKind, error) {
+	resource, selector := cmp.Or(f.Resource, NVIDIA), labels.Set(f.NodeSelector)
 	gpu := gpulabels.Read(resource, selector)
 	switch stated := float64(gpu.MiB) * mib; {
-	case stated > 0 && stated < gpulabels.MinReportedMemoryFraction*s.GPUMemory:
-		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
-	case stated > 0 || s.GPUMemory > 0:
-		return &nodeKind{resource: resource, gpu: gpu, deviceType: deviceType{class: s.assumedClass()}}, nil
+	case stated > 0 && stated < gpulabels.MinReportedMemoryFraction*f.GPUMemory:
+		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(f.GPUMemory))
+	case stated > 0 || f.GPUMemory > 0:
+		return &nodeKind{resource: resource, gpu: gpu, deviceType: deviceType{class: f.assumedClass()}}, nil
 	}
 	which := "no node"
 	if len(selector) > 0 {
 		which += " with " + selector.String()
 	}
-	if s.Mechanism == DRA {
+	if f.Mechanism == DRA {
 		return nil, fmt.Errorf("%s offers GPUs through DRA: %w", which, ErrNoGPUs)
 	}
-	return nil, fmt.Errorf("%s offers %s: %w", which, cmp.Or(s.Resource, NVIDIA+" or "+AMD), ErrNoGPUs)
+	return nil, fmt.Errorf("%s offers %s: %w", which, cmp.Or(f.Resource, NVIDIA+" or "+AMD), ErrNoGPUs)
 }
 
 // ErrNoGPUs is wrapped by the error for a cluster without known GPUs. Its text is the advice at the end of that error.
@@ -191,35 +191,35 @@ var ErrNoGPUs = errors.New("add --cpu to run a small model without a GPU, or --g
 
 // pools returns the candidate pools: pools that consist of a single node kind, and pools that combine a kind with kinds
 // of equal or larger GPUs, so that more replicas fit.
-func (s nodeFinder) pools(kinds []*nodeKind) (pools []Pool) {
+func (f nodeFinder) pools(kinds []*nodeKind) (pools []Pool) {
 	for i, k := range kinds {
-		pool := s.poolOf(k)
+		pool := f.poolOf(k)
 		if len(k.nodes) == 0 {
 			pool.GPUsPerNode, pool.Nodes, pool.IsAssumed = 8, 8, true
-			pools = append(pools, pool.unjoined())
+			pools = append(pools, pool.limitToOnePart())
 			continue
 		}
-		pools = append(pools, pool.byGPUsPerNode(pool.open)...)
-		if len(pool.open) < len(k.nodes) {
+		pools = append(pools, pool.byGPUsPerNode(pool.schedulableGPUs)...)
+		if len(pool.schedulableGPUs) < len(k.nodes) {
 			closed := pool
 			closed.NeedsUnavailableNodes = true
 			pools = append(pools, closed.byGPUsPerNode(k.gpusOfNodes(func(*corev1.Node) bool { return true }))...)
 		}
-		if len(pool.open) > 0 && k.gpu.MiB > 0 {
-			pools = append(pools, s.widened(pool, slices.Concat(kinds[:i], kinds[i+1:]))...)
+		if len(pool.schedulableGPUs) > 0 && k.gpu.MiB > 0 {
+			pools = append(pools, f.widened(pool, slices.Concat(kinds[:i], kinds[i+1:]))...)
 		}
 	}
 	return pools
 }
 
 // poolOf returns a pool that consists of one node kind. The caller must set GPUsPerNode and Nodes.
-func (s nodeFinder) poolOf(k *nodeKind) Pool {
-	memory := s.memoryOf(k)
+func (f nodeFinder) poolOf(k *nodeKind) Pool {
+	memory := f.memoryOf(k)
 	selectsGeneration := k.class != "" && len(k.nodes) == 0 // The DRA claim then checks the compute capability; see assumedConditions.
 	return Pool{
-		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*nodeKind{k}, open: k.gpusOfNodes(isOpen),
-		LacksKernels: s.lacksKernels(k.gpu), MayLackKernels: s.isDoubtful(k.resource, k.gpu) && !selectsGeneration, Claim: DeviceClaim{Class: k.class},
-		hardware: &s.Hardware,
+		Resource: k.resource, Memory: min(memory, cmp.Or(f.GPUMemory, memory)), GPU: k.gpu, kinds: []*nodeKind{k}, schedulableGPUs: k.gpusOfNodes(acceptsPods),
+		LacksKernels: f.lacksKernels(k.gpu), MayLackKernels: f.mayLackKernels(k.resource, k.gpu) && !selectsGeneration, Claim: DeviceClaim{Class: k.class},
+		hardware: &f.Hardware,
 	}
 }
 
@@ -239,7 +239,7 @@ func (p Pool) byGPUsPerNode(gpusOfNodes []int) (pools []Pool) {
 	for i, gpus := range sorted {
 		if i == 0 || gpus > sorted[i-1] {
 			p.GPUsPerNode, p.Nodes = gpus, len(sorted)-i
-			pools = append(pools, p.unjoined())
+			pools = append(pools, p.limitToOnePart())
 		}
 	}
 	return pools
@@ -247,7 +247,7 @@ func (p Pool) byGPUsPerNode(gpusOfNodes []int) (pools []Pool) {
 
 // limitToOnePart limits a replica to a single device if the pool consists of GPU slices or shares. A process can see
 // only one MIG slice, and two shares may belong to the same GPU.
-func (p Pool) unjoined() Pool {
+func (p Pool) limitToOnePart() Pool {
 	if p.GPU.IsPart() {
 		p.GPUsPerNode, p.Nodes = 1, 1
 	}
@@ -256,17 +256,17 @@ func (p Pool) unjoined() Pool {
 
 // widened adds the compatible node kinds to p one at a time, and returns the pool after each addition. In these pools,
 // a replica stays on one node, so that all of its GPUs are identical.
-func (s nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
+func (f nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 	first, taken := p.kinds[0], map[string][]*dra.Device{}
-	s.take(first, taken)
+	f.take(first, taken)
 	for _, k := range others {
-		if k.resource != first.resource || k.class != first.class || k.isShared != first.isShared || k.gpu.MiB < first.gpu.MiB || !s.canStandIn(k.gpu, first) {
+		if k.resource != first.resource || k.class != first.class || k.isShared != first.isShared || k.gpu.MiB < first.gpu.MiB || !f.canSubstitute(k.gpu, first) {
 			continue
 		}
-		if open := s.take(k, taken); len(open) > 0 {
-			p.kinds, p.open = append(slices.Clip(p.kinds), k), slices.Concat(p.open, open)
-			p.GPUsPerNode, p.Nodes = slices.Max(p.open), 1
-			pools = append(pools, p.unjoined())
+		if open := f.take(k, taken); len(open) > 0 {
+			p.kinds, p.schedulableGPUs = append(slices.Clip(p.kinds), k), slices.Concat(p.schedulableGPUs, open)
+			p.GPUsPerNode, p.Nodes = slices.Max(p.schedulableGPUs), 1
+			pools = append(pools, p.limitToOnePart())
 		}
 	}
 	return pools
@@ -274,12 +274,12 @@ func (s nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 
 // take returns how many GPUs of a kind each schedulable node can provide in addition to the devices in taken, and adds those GPUs to
 // taken. This avoids counting memory twice with dynamic MIG, where slices of different kinds overlap.
-func (s nodeFinder) take(k *nodeKind, taken map[string][]*dra.Device) (open []int) {
+func (f nodeFinder) take(k *nodeKind, taken map[string][]*dra.Device) (open []int) {
 	if k.class == "" {
-		return k.gpusOfNodes(isOpen)
+		return k.gpusOfNodes(acceptsPods)
 	}
 	for _, node := range k.nodes {
-		if packed := s.pack(k.devices[node.Name], taken[node.Name]); isOpen(node) && len(packed) > 0 {
+		if packed := f.pack(k.devices[node.Name], taken[node.Name]); acceptsPods(node) && len(packed) > 0 {
 			open, taken[node.Name] = append(open, len(packed)), append(taken[node.Name], packed...)
 		}
 	}

@@ -3,14 +3,14 @@ package sizing
 import "cmp"
 
 // compareLayouts orders layouts from best to worst. Size matters only among layouts with the same flaws.
-func (w Constraints) prefer(a, b Layout) int {
-	return cmp.Or(w.compareFlaws(a, b), cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs),
+func (c Constraints) compareLayouts(a, b Layout) int {
+	return cmp.Or(c.compareFlaws(a, b), cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs),
 		cmp.Compare(len(a.Pool.kinds), len(b.Pool.kinds)), cmp.Compare(a.Pool.Memory, b.Pool.Memory))
 }
 
-func (w Constraints) compareFlaws(a, b Layout) int {
-	flawsOfB := w.flaws(b)
-	for i, hasFlaw := range w.flaws(a) {
+func (c Constraints) compareFlaws(a, b Layout) int {
+	flawsOfB := c.flaws(b)
+	for i, hasFlaw := range c.flaws(a) {
 		switch {
 		case hasFlaw == flawsOfB[i]:
 		case hasFlaw:
@@ -23,15 +23,15 @@ func (w Constraints) compareFlaws(a, b Layout) int {
 }
 
 // flaws reports which drawbacks a layout has, ordered from the most to the least serious.
-func (w Constraints) flaws(l Layout) [9]bool {
+func (c Constraints) flaws(l Layout) [9]bool {
 	p := l.Pool
 	return [...]bool{
 		l.isUncovered,           // Kueue will probably not admit the model.
 		p.IsAssumed,             // The nodes may never exist.
 		p.NeedsUnavailableNodes, // The model cannot start right now.
 		p.MayLackKernels,        // The model may never start.
-		!p.IsAssumed && l.Replicas() < w.Replicas,
-		len(l.Assignments) > 0 && l.quotaReplicas < w.Replicas,
+		!p.IsAssumed && l.Replicas() < c.Replicas,
+		len(l.Assignments) > 0 && l.quotaReplicas < c.Replicas,
 		p.GPU.MiB == 0,    // The nodes do not confirm the GPU memory that the user specified.
 		p.SharesMemory(),  // Other Pods can use the GPU's memory.
 		isOutdated(p.GPU), // The model is slow, and can overflow in float16.
@@ -42,7 +42,7 @@ func (w Constraints) flaws(l Layout) [9]bool {
 // are not counted.
 func (l Layout) Replicas() int {
 	pods := 0
-	for _, gpus := range l.Pool.open {
+	for _, gpus := range l.Pool.schedulableGPUs {
 		pods += gpus / l.gpusOfPod()
 	}
 	return pods / l.Nodes

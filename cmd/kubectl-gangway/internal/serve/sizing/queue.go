@@ -25,17 +25,17 @@ import (
 // chooseLayoutInQueue returns the best layout and its node affinity terms, taking the model's Kueue queue into account
 // if there is one. It prefers the queue's own quota to borrowed quota. If neither is enough, it returns the layout that
 // more quota would allow.
-func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, terms []gpulabels.Term, err error) {
-	if s.Queue == nil {
-		return s.place(m, wish)
+func (f nodeFinder) chooseLayoutInQueue(m *model.Model, constraints Constraints) (l Layout, terms []gpulabels.Term, err error) {
+	if f.Queue == nil {
+		return f.chooseLayout(m, constraints)
 	}
-	s.basis = kueueflavors.Borrowed
-	if kinds, hint := s.kinds(); len(kinds) == 0 && hint != nil {
+	f.basis = kueueflavors.Borrowed
+	if kinds, hint := f.kinds(); len(kinds) == 0 && hint != nil {
 		return Layout{}, nil, hint // Some nodes have quota, and the hint says how to make them usable.
 	}
 	for _, basis := range []kueueflavors.Basis{kueueflavors.Nominal, kueueflavors.Borrowed, kueueflavors.Ignored} {
-		s.basis = basis
-		l, terms, err = s.place(m, wish)
+		f.basis = basis
+		l, terms, err = f.chooseLayout(m, constraints)
 		if err == nil && !l.Pool.LacksKernels {
 			break
 		}
@@ -43,12 +43,12 @@ func (s nodeFinder) placeInQueue(m *model.Model, wish Constraints) (l Layout, te
 	if err != nil {
 		return Layout{}, nil, err
 	}
-	return l, s.withoutOtherFlavors(terms, l.Assignments, l.Pool.MatchingNodes()), nil
+	return l, f.withoutOtherFlavors(terms, l.Assignments, l.Pool.MatchingNodes()), nil
 }
 
 // chooseCPUFlavors returns the Kueue flavor assignments whose nodes can run a CPU-only model that needs the given
 // memory, and node affinity terms that exclude the other flavors.
-func (h Hardware) placeCPUInQueue(nodes []corev1.Node, bytes float64) ([]kueueflavors.Assignment, []gpulabels.Term, error) {
+func (h Hardware) chooseCPUFlavors(nodes []corev1.Node, bytes float64) ([]kueueflavors.Assignment, []gpulabels.Term, error) {
 	all := h.assignments("")
 	if len(all) == 0 {
 		return nil, nil, errNoFlavor
@@ -154,15 +154,15 @@ func (h Hardware) reaches(a kueueflavors.Assignment, node *corev1.Node) bool {
 
 // assumeInQueue returns the kinds of nodes that an autoscaler would add for flavors without nodes. For a flavor without labels, it assumes
 // new nodes only if no existing nodes qualify. whyNone is the error to report if the caller ends up with no kinds.
-func (s nodeFinder) assumeInQueue(hasCandidates bool) (kinds []*nodeKind, whyNone error) {
-	resource, class := cmp.Or(s.Resource, NVIDIA), s.assumedClass()
-	for _, a := range s.assignments(s.quotaName(resource, class)) {
-		ofFlavors := s
+func (f nodeFinder) assumeInQueue(hasCandidates bool) (kinds []*nodeKind, whyNone error) {
+	resource, class := cmp.Or(f.Resource, NVIDIA), f.assumedClass()
+	for _, a := range f.assignments(f.quotaName(resource, class)) {
+		ofFlavors := f
 		ofFlavors.NodeSelector = a.NodeLabels
-		if len(a.NodeLabels) == 0 && hasCandidates || len(a.NodeLabels) > 0 && ofFlavors.FindsGPUs(s.nodes) && s.FindsGPUs(s.nodes) {
+		if len(a.NodeLabels) == 0 && hasCandidates || len(a.NodeLabels) > 0 && ofFlavors.FindsGPUs(f.nodes) && f.FindsGPUs(f.nodes) {
 			continue
 		}
-		ofFlavors.NodeSelector = labels.Merge(a.NodeLabels, s.NodeSelector)
+		ofFlavors.NodeSelector = labels.Merge(a.NodeLabels, f.NodeSelector)
 		k, err := ofFlavors.assume()
 		if errors.Is(err, ErrNoGPUs) {
 			whyNone = cmp.Or(whyNone, err)

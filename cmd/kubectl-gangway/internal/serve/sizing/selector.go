@@ -15,21 +15,21 @@ import (
 
 // selector returns node affinity terms that match all nodes of a pool and exclude GPUs that are known to be worse. It
 // returns terms even if all current nodes are identical, because different nodes can be added later.
-func (s nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
+func (f nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
 	for _, k := range p.kinds {
 		ofKind := []gpulabels.Term{nil}
 		switch {
 		case k.example != nil:
 			ofKind[0] = gpulabels.Like(k.resource, k.example, p.LeastMiB)
 		case k.gpu.MiB == 0:
-			ofKind = gpulabels.NoLessThan(p.LeastMiB, k.resource, s.nodes)
+			ofKind = gpulabels.NoLessThan(p.LeastMiB, k.resource, f.nodes)
 		}
 		for _, term := range ofKind {
-			terms = append(terms, s.withoutWorse(term, k, func(gpu gpulabels.GPU) bool {
+			terms = append(terms, f.withoutWorse(term, k, func(gpu gpulabels.GPU) bool {
 				// A node that does not report its GPU memory is acceptable only if the pool itself relies on
 				// --gpu-memory.
 				isSmaller := gpu.MiB < p.LeastMiB && (gpu.MiB > 0 || k.gpu.MiB > 0)
-				return isSmaller || !s.canStandIn(gpu, p.kinds[0])
+				return isSmaller || !f.canSubstitute(gpu, p.kinds[0])
 			}))
 		}
 	}
@@ -37,9 +37,9 @@ func (s nodeFinder) selector(p Pool) (terms []gpulabels.Term) {
 }
 
 // leastMiB returns the minimum memory that a GPU must report for the engine to start with the layout's flags.
-func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
-	stated, memory := cmp.Or(l.Pool.GPU.MiB, int(s.GPUMemory/mib)), l.Pool.Memory
-	tokens, sequences := cmp.Or(wish.Context, leastContext), 0
+func (f nodeFinder) leastMiB(m *model.Model, l Layout, constraints Constraints) int {
+	stated, memory := cmp.Or(l.Pool.GPU.MiB, int(f.GPUMemory/mib)), l.Pool.Memory
+	tokens, sequences := cmp.Or(constraints.Context, leastContext), 0
 	if l.Settings.Sequences == 0 {
 		sequences = l.Sequences(m)
 	}
@@ -50,9 +50,9 @@ func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
 	// A DRA claim also names the product, so its memory condition only has to rule out GPUs that are too small for the
 	// model. Accepting less memory is safe only if the estimate is reliable and the flags do not depend on the memory.
 	if l.Pool.UsesDRA() && !l.Pool.IsAssumed && l.Pool.GPU.MiB > 0 && m.Shape.IsKnown() && !m.Shape.IsGuess && sequences == 0 {
-		from = min(from, int(gpulabels.MinReportedMemoryFraction*s.GPUMemory/mib))
+		from = min(from, int(gpulabels.MinReportedMemoryFraction*f.GPUMemory/mib))
 	}
-	full := s.memoryOf(l.Pool.kinds[0])
+	full := f.memoryOf(l.Pool.kinds[0])
 	l.Settings.BatchTokens = l.BatchTokens() // Hold the batch size constant, so that the binary search is monotonic.
 	return from + sort.Search(stated-from, func(more int) bool {
 		l.Pool.Memory = min(memory, full*float64(from+more)/float64(stated))
@@ -62,25 +62,25 @@ func (s nodeFinder) leastMiB(m *model.Model, l Layout, wish Constraints) int {
 
 // withoutWorse narrows a node kind's affinity term to exclude nodes with a worse GPU or an Obstacle. It also considers
 // nodes that are cordoned or tainted, or whose device plugin is down, because those conditions can be temporary.
-func (s nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(gpulabels.GPU) bool) gpulabels.Term {
-	for i := range s.nodes {
-		node := &s.nodes[i]
+func (f nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(gpulabels.GPU) bool) gpulabels.Term {
+	for i := range f.nodes {
+		node := &f.nodes[i]
 		_, offers := node.Status.Allocatable[k.resource]
 		switch {
-		case !offers || !s.selects(node) || !term.Admits(node):
+		case !offers || !f.selects(node) || !term.Admits(node):
 		case isWorse(gpulabels.OfNode(k.resource, node)):
 			term = k.excluding(node, term, k.traitsOf(node))
-		case IsInMIGMode(k.resource, node) && !s.Earlier.IsOldRelease:
+		case IsInMIGMode(k.resource, node) && !f.Earlier.IsOldRelease:
 			term = k.excluding(node, term, []string{gpulabels.MIGConfig})
-		case s.avoids(k.resource, node):
+		case f.avoids(k.resource, node):
 			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, nodedistro.PoolLabels, k.traitsOf(node)))
 		}
 	}
-	if len(k.nodes) == 0 || s.Devices.ClassFor(k.resource) == nil {
+	if len(k.nodes) == 0 || f.Devices.ClassFor(k.resource) == nil {
 		return term
 	}
 	// Kubernetes can also satisfy a request for the resource with a DRA device.
-	for _, o := range s.deviceOffers(s.nodes) {
+	for _, o := range f.deviceOffers(f.nodes) {
 		if o.class == dra.ClassGPU && (isWorse(o.gpu) || o.isShared || o.isInMIGMode) && term.Admits(o.real) {
 			term = k.excluding(o.real, term, slices.Concat(nodedistro.PoolLabels, k.traitsOf(o.real)))
 		}

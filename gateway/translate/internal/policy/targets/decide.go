@@ -61,7 +61,7 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 		missing := problem(gatewayv1.PolicyReasonTargetNotFound,
 			"%s %s has no %s with the name %q; correct or remove sectionName", ref.Kind, ref.Name, what, ref.section)
 		if result.IsAccessPolicy {
-			return j.guardWithoutSection(p, ref.target, missing)
+			return j.decideMissingSection(p, ref.target, missing)
 		}
 		return decision{action: skip, problem: missing}
 	}
@@ -103,7 +103,7 @@ func (j *analyzer) oldestOn(p *subject, t target) metav1.Object {
 
 // decideMissingSection returns the decision for an access policy whose target rule or listener does not exist. The
 // section may have been renamed, and must then not be served without the policy.
-func (j *analyzer) guardWithoutSection(p *subject, t target, missing report.Problem) decision {
+func (j *analyzer) decideMissingSection(p *subject, t target, missing report.Problem) decision {
 	if !hasListeners(t.Ref) {
 		// The policy could be meant for any rule of the route, because an older CRD drops rule names. All rules
 		// therefore fail closed.
@@ -116,7 +116,7 @@ func (j *analyzer) guardWithoutSection(p *subject, t target, missing report.Prob
 	candidates := slices.DeleteFunc(slices.Clone(parent.Listeners), func(l *listeners.Listener) bool { return !l.IsHTTP() })
 	if len(candidates) == 1 && !hasOtherProtocol {
 		only := target{t.Ref, candidates[0].Name}
-		if isGuarded := p.names(only) || p.names(t.wholeObject()); !isGuarded {
+		if isCovered := p.names(only) || p.names(t.wholeObject()); !isCovered {
 			return decision{action: closeRoutes, on: only, problem: missing, isDetached: true}
 		}
 	}

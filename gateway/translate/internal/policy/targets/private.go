@@ -44,8 +44,8 @@ func (j *analyzer) listenerWithoutAuthentication(kind string, t target, gateway 
 // listenersOf returns the listeners through which requests reach a target.
 func (j *analyzer) listenersOf(t target) (all []*listeners.AttachPoint) {
 	if a := j.Attachments.Routes.Get(t.Ref); a != nil {
-		for _, place := range a.Bindings {
-			all = append(all, place.AttachPoint)
+		for _, binding := range a.Bindings {
+			all = append(all, binding.AttachPoint)
 		}
 	}
 	if parent := j.parentNamed(t.Ref); parent != nil {

@@ -66,8 +66,8 @@ func (j *analyzer) read(name objectindex.Ref, o metav1.Object) *subject {
 }
 
 // names reports whether one of the policy's supported targetRefs refers to t.
-func (p *subject) names(t target) bool {
-	return slices.ContainsFunc(p.refs, func(r targetRef) bool { return r.isSupported && r.target == t })
+func (s *subject) names(t target) bool {
+	return slices.ContainsFunc(s.refs, func(r targetRef) bool { return r.isSupported && r.target == t })
 }
 
 // gatewaysOf returns the Gateways that serve a policy's target, which can be a route, a Gateway, a ListenerSet or a

@@ -79,9 +79,9 @@ type origin struct {
 	targetRef int
 }
 
-func (a origin) compare(b origin) int {
-	return cmp.Or(a.created.Compare(b.created), objectindex.CompareNames(a.policy.NamespacedName, b.policy.NamespacedName),
-		cmp.Compare(a.policy.Kind, b.policy.Kind), cmp.Compare(a.targetRef, b.targetRef))
+func (o origin) compare(b origin) int {
+	return cmp.Or(o.created.Compare(b.created), objectindex.CompareNames(o.policy.NamespacedName, b.policy.NamespacedName),
+		cmp.Compare(o.policy.Kind, b.policy.Kind), cmp.Compare(o.targetRef, b.targetRef))
 }
 
 // effect describes how a policy affects one target on one Gateway.

@@ -57,7 +57,7 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gatew
 		settings.Session = session
 	}
 	if c.RunsEnvoy(gateway) {
-		if field := beyondEnvoy(&settings); field != "" {
+		if field := unsupportedByEnvoy(&settings); field != "" {
 			result.Invalid = report.New(policy.ReasonUnsupportedProxy,
 				"The Gateway runs Envoy, which does not support "+field+"; remove it, or set the parameter proxy to gangway")
 			return result
@@ -65,7 +65,7 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gatew
 		result.Note = describeOnEnvoy(&p.Spec)
 	}
 	if h := p.Spec.HealthCheck; h != nil && h.APIKeySecret != "" {
-		result.Filters, result.Unresolved = checkKey(c, p.Namespace, h.APIKeySecret)
+		result.Filters, result.Unresolved = healthCheckKey(c, p.Namespace, h.APIKeySecret)
 	}
 	if settings.HealthCheck.ReplaceAfter > 0 {
 		result.Note = describeUnreplaced(c, p)
@@ -88,7 +88,7 @@ func describeOnEnvoy(spec *gangwayv1alpha1.BackendLBPolicySpec) string {
 }
 
 // unsupportedByEnvoy returns the name of a field in use that Envoy cannot be configured for, or "".
-func beyondEnvoy(s *balancing.Settings) string {
+func unsupportedByEnvoy(s *balancing.Settings) string {
 	switch {
 	case s.ShortPromptsFirst:
 		return "spec.loadBalancing.shortPromptsFirst"

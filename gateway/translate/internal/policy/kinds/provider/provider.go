@@ -87,7 +87,7 @@ func endpointOf(c *objectindex.Cluster, text string, gateway types.NamespacedNam
 		return nil, "localhost is the proxy Pod itself; use another host"
 	}
 	if address, err := netip.ParseAddr(u.Hostname()); err == nil {
-		if err := guardOf(c, gateway).Check(address); err != nil {
+		if err := egressGuardOf(c, gateway).Check(address); err != nil {
 			return nil, err.Error()
 		}
 	}
@@ -96,7 +96,7 @@ func endpointOf(c *objectindex.Cluster, text string, gateway types.NamespacedNam
 
 // egressGuardOf returns the outbound address restrictions that a Gateway's proxy Pods enforce. An invalid range does
 // not allow any address, and the Gateway's status reports it.
-func guardOf(c *objectindex.Cluster, gateway types.NamespacedName) egress.Guard {
+func egressGuardOf(c *objectindex.Cluster, gateway types.NamespacedName) egress.Guard {
 	return egress.Guard{
 		Private: egress.ParseRanges(c.Parameter(gateway, "allowedPrivateRanges")),
 		Cluster: egress.ParseRanges(c.Parameter(gateway, egress.ClusterParameter)),
@@ -107,7 +107,7 @@ func guardOf(c *objectindex.Cluster, gateway types.NamespacedName) egress.Guard 
 // stays accepted, because its hostname may resolve to an address that bypasses the HTTP proxy.
 func proxyNote(c *objectindex.Cluster, endpoint *url.URL, gateway types.NamespacedName) string {
 	proxy := c.HTTPProxy(gateway)
-	if proxy.Problem == "" || gateway.Name == "" || proxy.IsBypassedBy(endpoint.Hostname(), guardOf(c, gateway)) {
+	if proxy.Problem == "" || gateway.Name == "" || proxy.IsBypassedBy(endpoint.Hostname(), egressGuardOf(c, gateway)) {
 		return ""
 	}
 	return "Unless its address bypasses the HTTP proxy, its requests fail: " + proxy.Problem

@@ -12,7 +12,7 @@ import (
 
 // accessFiltersOf returns a marker filter for each access restriction in a policy that proxy Pods from earlier releases
 // would silently ignore. A Pod that does not know the filter fails closed instead.
-func guardFilters(s *gangwayv1alpha1.TokenPolicySpec) (filters []ir.Filter) {
+func accessFiltersOf(s *gangwayv1alpha1.TokenPolicySpec) (filters []ir.Filter) {
 	add := func(name string, isUsed bool) {
 		if isUsed {
 			filters = append(filters, policy.NewFilter(name, struct{}{}, nil))

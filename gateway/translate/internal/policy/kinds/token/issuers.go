@@ -40,20 +40,20 @@ func oidcConfigOf(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy) (s oid
 	listed, unknownIssuer := listedClients(&p.Spec)
 	for i := range p.Spec.JWT {
 		spec, path := &p.Spec.JWT[i], fmt.Sprintf("spec.jwt[%d]", i)
-		way, problem := wayTo(c, p, spec, path)
+		resolved, problem := resolveIssuer(c, p, spec, path)
 		if !problem.Found() {
-			s.toFetch = append(s.toFetch, way)
+			s.toFetch = append(s.toFetch, resolved)
 		}
 		// The last fetched keys stay in use if a Service or ConfigMap is missing, but not if the permission to use the
 		// Service was revoked.
 		if problem.Reason == string(gatewayv1.RouteReasonRefNotPermitted) {
-			way.KeySetID = ""
+			resolved.KeySetID = ""
 		}
-		fetched := c.KeySets.Get(way.KeySetID)
+		fetched := c.KeySets.Get(resolved.KeySetID)
 		s.issuers = append(s.issuers, tokenpolicy.Issuer{
 			URL: spec.Issuer, Audiences: spec.Audiences, AudienceClaim: spec.AudienceClaim,
 			ClientClaim: cmp.Or(spec.ClientClaim, "sub"), UserClaim: spec.UserClaim, AllowUnlisted: spec.AllowUnlisted,
-			Clients: listed[spec.Name], KeySetID: way.KeySetID, KeySet: json.RawMessage(fetched.Keys),
+			Clients: listed[spec.Name], KeySetID: resolved.KeySetID, KeySet: json.RawMessage(fetched.Keys),
 		})
 		s.problem = cmp.Or(s.problem, withConsequence(cmp.Or(problem, fetchProblem(spec, path, fetched)), fetched))
 	}
@@ -83,27 +83,27 @@ func listedClients(spec *gangwayv1alpha1.TokenPolicySpec) (byIssuer map[string][
 
 // resolveIssuer resolves an issuer's Service and CA ConfigMap, and returns what is needed to fetch its keys. The
 // result's KeySetID is set even if there is a problem.
-func wayTo(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1alpha1.TokenPolicyIssuer, path string) (way policies.Issuer, problem report.Problem) {
-	way = policies.Issuer{KeySetID: policies.KeySetID(p.Namespace, spec), URL: spec.Issuer, KeysURL: spec.JWKSURL}
+func resolveIssuer(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1alpha1.TokenPolicyIssuer, path string) (resolved policies.Issuer, problem report.Problem) {
+	resolved = policies.Issuer{KeySetID: policies.KeySetID(p.Namespace, spec), URL: spec.Issuer, KeysURL: spec.JWKSURL}
 	if spec.Service != nil {
-		way.Service, problem = serviceOf(c, p, spec)
+		resolved.Service, problem = serviceOf(c, p, spec)
 		if problem.Found() {
-			return way, problem.At(path + ".service")
+			return resolved, problem.At(path + ".service")
 		}
 	}
 	// The user expects the server to be verified, so do not fetch keys that anyone on the network could replace.
-	if fault := policies.AuthorityWithoutTLS(spec); fault != "" {
-		return way, report.Newf(reasonIssuerUnavailable, "%s.caConfigMap: needs https, but %s", path, fault)
+	if detail := policies.AuthorityWithoutTLS(spec); detail != "" {
+		return resolved, report.Newf(reasonIssuerUnavailable, "%s.caConfigMap: needs https, but %s", path, detail)
 	}
 	if spec.CAConfigMap != "" {
 		const envoy = false // The control plane uses these certificates, so Envoy's rules do not apply.
 		pem, problem := policy.Authorities(c, types.NamespacedName{Namespace: p.Namespace, Name: spec.CAConfigMap}, envoy)
 		if problem.Found() {
-			return way, report.Newf(problem.Reason, "%s.caConfigMap: %s; provide it with the key ca.crt, or remove the field", path, problem.Message)
+			return resolved, report.Newf(problem.Reason, "%s.caConfigMap: %s; provide it with the key ca.crt, or remove the field", path, problem.Message)
 		}
-		way.Authorities = string(pem)
+		resolved.Authorities = string(pem)
 	}
-	return way, report.Problem{}
+	return resolved, report.Problem{}
 }
 
 func serviceOf(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, issuer *gangwayv1alpha1.TokenPolicyIssuer) (policies.IssuerService, report.Problem) {
@@ -151,8 +151,8 @@ func withConsequence(problem report.Problem, fetched policies.KeySet) report.Pro
 
 // combinedProblem merges the issuers' problem with the API keys' problem, because the condition has only one reason.
 // Either problem can persist, so the message includes both.
-func (s oidcConfig) problemBeside(ofKeys report.Problem) report.Problem {
-	first, second := s.problem, ofKeys
+func (c oidcConfig) combinedProblem(ofKeys report.Problem) report.Problem {
+	first, second := c.problem, ofKeys
 	if !first.Found() || !second.Found() {
 		return cmp.Or(first, second)
 	}

@@ -37,10 +37,10 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 	if config.Spending != nil {
 		config.Spending.Gateway = gateway.String()
 	}
-	refuses := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
+	rejectsRequests := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
 	isolation, withoutKey := isolationFilters(c, &p.Spec, gateway)
-	guards := append(guardFilters(&p.Spec), isolation...)
-	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: config.APIKeys || refuses || len(guards) > 0, Authenticates: config.APIKeys}}
+	accessFilters := append(accessFiltersOf(&p.Spec), isolation...)
+	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: config.APIKeys || rejectsRequests || len(accessFilters) > 0, Authenticates: config.APIKeys}}
 	if withoutKey.Found() {
 		result.IsAccessPolicy, result.Invalid = true, withoutKey
 	}
@@ -64,16 +64,16 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 		result.Unresolved = unknownClient(p, nil)
 	}
 	tokens := oidcConfigOf(c, p)
-	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, tokens.problemBeside(result.Unresolved)
+	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, tokens.combinedProblem(result.Unresolved)
 	if result.IsPrivate {
 		config, hashes = tokenpolicy.CloseForEarlierReleases(config, hashes)
 	}
-	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, guards...)
-	hasStore := c.Parameter(gateway, "rateLimitStore") != ""
-	result.Note = strings.TrimSpace(describeCounters(&config, hasStore) + " " + describeUsage(&config, users, hasStore))
+	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, accessFilters...)
+	hasValkey := c.Parameter(gateway, "rateLimitStore") != ""
+	result.Note = strings.TrimSpace(describeCounters(&config, hasValkey) + " " + describeUsage(&config, users, hasValkey))
 	result.Note = strings.TrimSpace(result.Note + " " + describeIsolation(&p.Spec))
 	result.Ignored = users.ignoredFields(&p.Spec)
-	result.UsageAtRisk = usageAtRisk(&config, hasStore)
+	result.UsageAtRisk = usageAtRisk(&config, hasValkey)
 	if config.Scope == tokenpolicy.ScopeModel && len(policies.ClientRates(&p.Spec)) > 0 {
 		result.Ignored.Add("spec.clients: their limits have no effect with scope: model, where all clients share a counter; use another scope")
 	}
@@ -141,11 +141,11 @@ func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) report
 	return report.Problem{}
 }
 
-func describeCounters(c *tokenpolicy.Config, hasStore bool) string {
+func describeCounters(c *tokenpolicy.Config, hasValkey bool) string {
 	var notes []string
 	switch {
 	case !c.LimitsAnyClient():
-	case hasStore:
+	case hasValkey:
 		notes = append(notes, conditions.SharedLimitsNote)
 	default:
 		notes = append(notes, "Limits apply to each proxy Pod separately; set the Gateway's parameter rateLimitStore to share them.")

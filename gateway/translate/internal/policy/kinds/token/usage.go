@@ -6,7 +6,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-func describeUsage(c *tokenpolicy.Config, users usersOfKeys, hasStore bool) string {
+func describeUsage(c *tokenpolicy.Config, users usersOfKeys, hasValkey bool) string {
 	if c.Spending == nil {
 		if len(users.withUsers) > 0 || c.HasUserClaim() {
 			return "Per-user spending is not recorded, unless another TokenPolicy on the route records usage; add usage: {} to record it."
@@ -14,7 +14,7 @@ func describeUsage(c *tokenpolicy.Config, users usersOfKeys, hasStore bool) stri
 		return ""
 	}
 	note := conditions.StoredUsageNote
-	if !hasStore {
+	if !hasValkey {
 		note = "Each proxy Pod counts usage only since it started; set the Gateway's parameter rateLimitStore to persist usage."
 	}
 	if c.Spending.Budget != nil && !c.APIKeys {
@@ -28,8 +28,8 @@ func describeUsage(c *tokenpolicy.Config, users usersOfKeys, hasStore bool) stri
 
 // usageAtRisk returns a problem if a policy has a budget but the Gateway has no Valkey to store usage. Package status
 // adds the problems that proxy Pods detect in a configured Valkey.
-func usageAtRisk(c *tokenpolicy.Config, hasStore bool) report.Problem {
-	if hasStore || !c.Spending.HasAnyBudget() {
+func usageAtRisk(c *tokenpolicy.Config, hasValkey bool) report.Problem {
+	if hasValkey || !c.Spending.HasAnyBudget() {
 		return report.Problem{}
 	}
 	return report.New(conditions.ReasonNoStore, "The Gateway has no rateLimitStore, so each proxy Pod grants each client the full budget "+

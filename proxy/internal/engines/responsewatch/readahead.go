@@ -11,20 +11,20 @@ import (
 const (
 	// maxHeaderDelay is how long response headers are delayed while the proxy waits for the start of the body. It is
 	// short because clients and load balancers have header timeouts.
-	holdTime = 2 * time.Second
+	maxHeaderDelay = 2 * time.Second
 	// maxBuffered limits the bytes of the body that are buffered while the headers are delayed.
-	maxHeld = 256 << 10
+	maxBuffered = 256 << 10
 	// maxErrorText is the number of bytes of an error response that is enough to get its message.
-	maxRefusal = 4 << 10
+	maxErrorText = 4 << 10
 )
 
 // readAheadBody wraps a response body so that its start can be inspected, with a time limit. Read later returns the
 // inspected bytes again.
-type ahead struct {
+type readAheadBody struct {
 	io.ReadCloser
 	// buffered holds the bytes that were read ahead and that Read has not returned yet. Read returns err after them.
-	held []byte
-	err  error
+	buffered []byte
+	err      error
 	// pending delivers the result of the read in progress. It is nil if no read is in progress.
 	pending chan part
 	// original is the transport's response, and response is the copy that callers use. The transport sets the trailers
@@ -38,8 +38,8 @@ type part struct {
 }
 
 // readAhead wraps r's body for reading ahead. The caller must use the result's response field instead of r.
-func readAhead(r *http.Response) *ahead {
-	a := &ahead{ReadCloser: r.Body, original: r, response: new(*r)}
+func readAhead(r *http.Response) *readAheadBody {
+	a := &readAheadBody{ReadCloser: r.Body, original: r, response: new(*r)}
 	a.response.Body, a.response.Trailer = a, r.Trailer.Clone()
 	r.Header, r.Request = nil, nil // Drop these references, which would otherwise stay in memory for as long as the stream lasts.
 	return a
@@ -47,33 +47,33 @@ func readAhead(r *http.Response) *ahead {
 
 // more reads the next bytes into the buffer and returns them. ok is false if timeUp fires first. A nil timeUp means no
 // time limit.
-func (a *ahead) more(timeUp <-chan time.Time) (data []byte, ok bool) {
+func (a *readAheadBody) more(timeUp <-chan time.Time) (data []byte, ok bool) {
 	if a.pending == nil {
 		a.pending = make(chan part, 1)
 		go func(results chan<- part, buffer []byte) {
 			n, err := a.ReadCloser.Read(buffer)
 			results <- part{buffer[:n], err}
-		}(a.pending, make([]byte, max(512, len(a.held))))
+		}(a.pending, make([]byte, max(512, len(a.buffered))))
 	}
 	select {
 	case p := <-a.pending:
-		a.pending, a.held, a.err = nil, append(a.held, p.data...), p.err
+		a.pending, a.buffered, a.err = nil, append(a.buffered, p.data...), p.err
 		return p.data, true
 	case <-timeUp:
 		return nil, false
 	}
 }
 
-func (a *ahead) Read(p []byte) (n int, err error) {
-	if len(a.held) == 0 && a.pending != nil {
+func (a *readAheadBody) Read(p []byte) (n int, err error) {
+	if len(a.buffered) == 0 && a.pending != nil {
 		a.more(nil)
 	}
 	switch {
-	case len(a.held) > len(p):
-		n = copy(p, a.held)
-		a.held = a.held[n:]
-	case len(a.held) > 0, a.err != nil:
-		n, err, a.held = copy(p, a.held), a.err, nil
+	case len(a.buffered) > len(p):
+		n = copy(p, a.buffered)
+		a.buffered = a.buffered[n:]
+	case len(a.buffered) > 0, a.err != nil:
+		n, err, a.buffered = copy(p, a.buffered), a.err, nil
 	default:
 		n, err = a.ReadCloser.Read(p)
 	}
@@ -86,26 +86,26 @@ func (a *ahead) Read(p []byte) (n int, err error) {
 // Refusal returns the start of an error response's body as text. The caller must use the returned response, which still
 // has the whole body, instead of r.
 func Refusal(r *http.Response) (text string, _ *http.Response) {
-	a := readUpTo(r, maxRefusal)
-	return string(a.held), a.response
+	a := readUpTo(r, maxErrorText)
+	return string(a.buffered), a.response
 }
 
 // Keep closes an error response and returns an in-memory copy. It returns nil if the body is too long, too slow or
 // incomplete.
 func Keep(r *http.Response) *http.Response {
-	a := readUpTo(r, maxHeld)
+	a := readUpTo(r, maxBuffered)
 	_ = a.Close()
 	if !errors.Is(a.err, io.EOF) {
 		return nil
 	}
-	a.response.Body, a.response.Trailer = io.NopCloser(bytes.NewReader(a.held)), nil
+	a.response.Body, a.response.Trailer = io.NopCloser(bytes.NewReader(a.buffered)), nil
 	return a.response
 }
 
-func readUpTo(r *http.Response, size int) *ahead {
-	a, timer := readAhead(r), time.NewTimer(holdTime)
+func readUpTo(r *http.Response, size int) *readAheadBody {
+	a, timer := readAhead(r), time.NewTimer(maxHeaderDelay)
 	defer timer.Stop()
-	for ok := true; ok && a.err == nil && len(a.held) < size; {
+	for ok := true; ok && a.err == nil && len(a.buffered) < size; {
 		_, ok = a.more(timer.C)
 	}
 	return a

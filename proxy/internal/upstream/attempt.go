@@ -14,66 +14,66 @@ import (
 
 // attempt sends a request to its assigned server, and marks that server as tried. The assignment is released on an
 // error, or when the response is closed.
-func (d *Delivery) try(r *http.Request, content *body.Body, l *assignment, harmless bool) (*http.Response, error) {
+func (d *Delivery) attempt(r *http.Request, content *body.Body, a *assignment, harmless bool) (*http.Response, error) {
 	c, call := d.cluster, d.request.Call
-	d.tried = append(d.tried, l.Record)
-	span := d.request.Span.StartSend(r.Context(), call, l.Address)
+	d.tried = append(d.tried, a.Record)
+	span := d.request.Span.StartSend(r.Context(), call, a.Address)
 	span.SetRole(c.role)
 	r = span.Propagate(r)
 	d.request.KeepAlives.NoteProgress()
 	if call != nil {
-		l.call.Expect(call, r, c.role == balancing.Prefill)
-		r = d.watchRequest(l, r)
-		l.answer, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
-		l.call.Follow(l.answer)
-		if l.port.Engine == balancing.VLLM {
-			l.answer.FailIfCut(l.noteDeathOfRank)
+		a.call.Expect(call, r, c.role == balancing.Prefill)
+		r = d.watchRequest(a, r)
+		a.response, r = call.Begin(r, c.settings.Balancing.Timeouts, a)
+		a.call.Follow(a.response)
+		if a.port.Engine == balancing.VLLM {
+			a.response.FailIfCut(a.noteRankCrash)
 		}
 	}
 
-	response, err := d.sendToRank(r, content, l, harmless)
+	response, err := d.sendToRank(r, content, a, harmless)
 	if err == nil && d.needsPlain(response) {
 		responsewatch.Decompress(response)
 	}
-	if l.answer != nil {
-		response, err = l.answer.Follow(response, err, c.Model())
-		d.watchResponse(l)
+	if a.response != nil {
+		response, err = a.response.Follow(response, err, c.Model())
+		d.watchResponse(a)
 	}
 	span.Follow(response, err)
 
 	if err != nil {
-		l.noteError(r.Context(), content, err)
-		l.release()
-		return nil, fmt.Errorf("%s: %w", l.Address, err)
+		a.noteError(r.Context(), content, err)
+		a.release()
+		return nil, fmt.Errorf("%s: %w", a.Address, err)
 	}
 	if c.Model() {
-		response = l.noteRefusal(response)
+		response = a.noteErrorResponse(response)
 	}
-	followResponse(response, l, content)
+	followResponse(response, a, content)
 	return response, nil
 }
 
 // watchRequest lets package health watch the call for a frozen engine if the client is waiting for a stream with
 // keep-alives. It returns the request to send.
-func (d *Delivery) watchRequest(l *assignment, r *http.Request) *http.Request {
+func (d *Delivery) watchRequest(a *assignment, r *http.Request) *http.Request {
 	gate := d.request.KeepAlives
-	if gate == nil || !gate.AsksForStream || !l.call.RunsEngine() {
+	if gate == nil || !gate.AsksForStream || !a.call.RunsEngine() {
 		return r
 	}
 	if d.request.Call.Background { // Canceling the call would not stop a background job, which the engine keeps running.
-		l.call.Watch(gate, nil)
+		a.call.Watch(gate, nil)
 		return r
 	}
 	ctx, end := context.WithCancelCause(r.Context()) // The request's context eventually cancels ctx, so it does not leak.
-	l.call.Watch(gate, end)
+	a.call.Watch(gate, end)
 	return r.WithContext(ctx)
 }
 
 // watchResponse lets package health watch the call for a frozen engine if only the response has revealed that it is a
 // stream.
-func (d *Delivery) watchResponse(l *assignment) {
-	if gate := d.request.KeepAlives; gate != nil && !gate.AsksForStream && l.call.RunsEngine() && l.answer.IsStream() {
-		l.call.Watch(gate, nil)
+func (d *Delivery) watchResponse(a *assignment) {
+	if gate := d.request.KeepAlives; gate != nil && !gate.AsksForStream && a.call.RunsEngine() && a.response.IsStream() {
+		a.call.Watch(gate, nil)
 	}
 }
 

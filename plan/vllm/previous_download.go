@@ -18,48 +18,48 @@ import (
 
 const (
 	// annotationPreviousPod holds, as JSON, the Pod spec that had the earlier release's download script.
-	annotationLeftPod = "gangway.dev/left-pod"
+	annotationPreviousPod = "gangway.dev/left-pod"
 	// annotationPreviousDownload is the older form of annotationPreviousPod, written by Gangway 0.6.0. It holds only
 	// the download command of the template that annotationPreviousDefaults records.
-	annotationLeftDownload = "gangway.dev/left-download"
+	annotationPreviousDownload = "gangway.dev/left-download"
 )
 
 // preservePreviousDownload saves an earlier release's download script when an edit removes it from the Deployment, and
 // restores the script when the edit is reverted.
-func carryLeftDownload(updated *appsv1.Deployment, s Snapshot) {
+func preservePreviousDownload(updated *appsv1.Deployment, s Snapshot) {
 	before := s.Deployment
 	if equality.Semantic.DeepEqual(before.Spec, updated.Spec) {
 		return // A write that only changes an annotation would make the model look outdated for a moment.
 	}
 	from, to := &before.Spec.Template.Spec, &updated.Spec.Template.Spec
-	command := leftCommand(to, s)
+	command := previousCommand(to, s)
 	hasNoOldPods := before.Status.ObservedGeneration == before.Generation && isRolledOut(before, s.replicas())
 	if command != nil || hasNoOldPods {
-		delete(updated.Annotations, annotationLeftPod)
-		delete(updated.Annotations, annotationLeftDownload)
+		delete(updated.Annotations, annotationPreviousPod)
+		delete(updated.Annotations, annotationPreviousDownload)
 	}
 	switch {
 	case command != nil:
 		initcontainer.Of(to).Command = command
 	case hasEarlierScript(from) && !hasEarlierScript(to):
-		left, _ := json.Marshal(from) // Encoding an API type cannot fail.
-		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationLeftPod, string(left))
+		previous, _ := json.Marshal(from) // Encoding an API type cannot fail.
+		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, annotationPreviousPod, string(previous))
 	}
 }
 
 // previousCommand returns the saved download command if the Deployment is returning to the Pod spec that used it, and
 // nil otherwise.
-func leftCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
+func previousCommand(to *corev1.PodSpec, s Snapshot) (command []string) {
 	if initcontainer.Of(to) == nil {
 		return nil
 	}
-	var left corev1.PodSpec
-	err := json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftPod]), &left)
-	if err == nil && equalPods(left, *to) {
-		return initcontainer.Of(&left).Command
+	var previous corev1.PodSpec
+	err := json.Unmarshal([]byte(s.Deployment.Annotations[annotationPreviousPod]), &previous)
+	if err == nil && equalPods(previous, *to) {
+		return initcontainer.Of(&previous).Command
 	}
-	if _, returns := returnsToLeftDefaults(s.Deployment, s.VLLMService); returns {
-		_ = json.Unmarshal([]byte(s.Deployment.Annotations[annotationLeftDownload]), &command) // Without the annotation, the command stays nil.
+	if _, returns := returnsToPreviousDefaults(s.Deployment, s.VLLMService); returns {
+		_ = json.Unmarshal([]byte(s.Deployment.Annotations[annotationPreviousDownload]), &command) // Without the annotation, the command stays nil.
 	}
 	return command
 }

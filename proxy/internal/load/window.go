@@ -118,7 +118,7 @@ func (s *Server) FullUpTo() int { return int(s.published.fullUpTo.Load()) }
 func (b *Backend) SetWindow(s *Server, size int, onFull chan<- struct{}) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	s.window.limit, s.window.onFull = int(math.Ceil(b.partOfWindows()*float64(size))), onFull
+	s.window.limit, s.window.onFull = int(math.Ceil(b.windowFraction()*float64(size))), onFull
 	s.publishWindow()
 }
 
@@ -179,13 +179,13 @@ func (w *window) countBegun(g Gauges, partOfOthers float64) int {
 func (b *Backend) NoteReading(s *Server, g Gauges) Progress {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	w, part := &s.window, b.partOfWindows()
+	w, part := &s.window, b.windowFraction()
 	if g.Waiting > 0 || w.waiting > 0 {
 		w.waitedUntil = time.Now()
 	}
 	w.read, w.waiting = g.Read, g.Waiting
 	w.excess = min(max(0, w.excess+(w.waitingSize-w.limit)/excessReadings), w.limit/2)
-	w.setBegun(w.countBegun(g, 1-1/float64(b.activePlanes())))
+	w.setBegun(w.countBegun(g, 1-1/float64(b.activeProxies())))
 	progress := Progress{Begun: float64(w.begunSize) / part, WasFull: w.wasFull, HasQueuedRequests: w.wasFull && b.main().requests.waiting.value > 0}
 	w.begunSize, w.wasFull = 0, false
 	s.publishWindow()

@@ -12,12 +12,12 @@ const generationSize = 1 << 14
 // tokenCache holds the results for recently verified tokens, by their hash. When the newer generation is full, the
 // older generation is dropped. An entry that is used moves to the newer generation, so most lookups need only the read
 // lock.
-type memory struct {
+type tokenCache struct {
 	mu           sync.RWMutex
-	newer, older map[entryName]entry
+	newer, older map[cacheKey]entry
 }
 
-type entryName struct {
+type cacheKey struct {
 	version uint64
 	hash    string
 }
@@ -29,27 +29,27 @@ type entry struct {
 	validUntil time.Time
 }
 
-func (m *memory) get(name entryName) (entry, bool) {
-	m.mu.RLock()
-	e, isNewer := m.newer[name]
+func (c *tokenCache) get(name cacheKey) (entry, bool) {
+	c.mu.RLock()
+	e, isNewer := c.newer[name]
 	if !isNewer {
-		e = m.older[name]
+		e = c.older[name]
 	}
-	m.mu.RUnlock()
+	c.mu.RUnlock()
 	if time.Now().After(e.validUntil) {
 		return entry{}, false
 	}
 	if !isNewer {
-		m.put(name, e)
+		c.put(name, e)
 	}
 	return e, true
 }
 
-func (m *memory) put(name entryName, e entry) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.newer == nil || len(m.newer) >= generationSize {
-		m.newer, m.older = map[entryName]entry{}, m.newer
+func (c *tokenCache) put(name cacheKey, e entry) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.newer == nil || len(c.newer) >= generationSize {
+		c.newer, c.older = map[cacheKey]entry{}, c.newer
 	}
-	m.newer[name] = e
+	c.newer[name] = e
 }

@@ -13,20 +13,20 @@ import (
 )
 
 // keyFilter holds the flags that select which of a client's keys a command applies to. The zero value selects all keys.
-type choice struct {
+type keyFilter struct {
 	ends selector
 	user userName
 }
 
 // choose returns the client's keys that match the filter. It returns an error if no key matches.
-func (e *entry) choose(c choice) (keys []*line, err error) {
+func (e *entry) choose(c keyFilter) (keys []*line, err error) {
 	keys = e.keys()
 	if len(keys) == 0 {
-		wayOut := "create one with kubectl gangway key create"
+		remedy := "create one with kubectl gangway key create"
 		if others := slices.DeleteFunc(slices.Clone(e.clients), func(name string) bool { return name == e.client }); len(others) > 0 {
-			wayOut = cli.Suggest(e.client, others)
+			remedy = cli.Suggest(e.client, others)
 		}
-		return nil, fmt.Errorf("the Secret %s has no key for the client %.64q; %s", e.secret, e.client, wayOut)
+		return nil, fmt.Errorf("the Secret %s has no key for the client %.64q; %s", e.secret, e.client, remedy)
 	}
 	if c.user != "" {
 		keys, err = e.keysOfUser(string(c.user))
@@ -49,16 +49,16 @@ func (e *entry) keysOfUser(user string) ([]*line, error) {
 	if len(hashes) > 0 {
 		return slices.DeleteFunc(e.keys(), func(l *line) bool { return !hashes.Has(l.Hash) }), nil
 	}
-	wayOut := "to see which users have keys, run kubectl gangway key list"
+	remedy := "to see which users have keys, run kubectl gangway key list"
 	if similar := similarUsers(user, e.users()); len(similar) > 0 {
-		wayOut = didYouMean(similar)
+		remedy = didYouMean(similar)
 	}
 	if e.hasKeyForUsers() {
 		// The name may belong to an application's user, who has no personal key. The similar name would then be a
 		// different person's.
-		wayOut += "\nnote: " + lockOutInApplication
+		remedy += "\nnote: " + lockOutInApplication
 	}
-	return nil, fmt.Errorf("the Secret %s has no key for %s; %s", e.secret, holder(e.client, user), wayOut)
+	return nil, fmt.Errorf("the Secret %s has no key for %s; %s", e.secret, holder(e.client, user), remedy)
 }
 
 const lockOutInApplication = "the users of an application share its --for-users key, so block such a user in the application"
@@ -87,22 +87,22 @@ func withEnds(keys []*line, ends, owner string) ([]*line, error) {
 	if !slices.ContainsFunc(keys, func(l *line) bool { return l.Hash != keys[0].Hash }) {
 		return keys, nil
 	}
-	wayOut := "omit --key"
+	remedy := "omit --key"
 	if slices.ContainsFunc(keys, func(l *line) bool { return !spending.SameUser(l.User, keys[0].User) }) {
-		wayOut = "add --user"
+		remedy = "add --user"
 	}
-	return nil, fmt.Errorf("--key matches %d keys of %s: use the full key, or %s", len(keys), owner, wayOut)
+	return nil, fmt.Errorf("--key matches %d keys of %s: use the full key, or %s", len(keys), owner, remedy)
 }
 
 // chooseToReplace returns the keys that match the filter, and copies their User and ForUsers to the new key next. It
 // returns an error if replacing them all with next would lock a user out.
-func (e *entry) chooseToReplace(c choice, next *tokenpolicy.Key) ([]*line, error) {
+func (e *entry) chooseToReplace(c keyFilter, next *tokenpolicy.Key) ([]*line, error) {
 	old, err := e.choose(c)
 	valid := slices.DeleteFunc(slices.Clone(old), func(l *line) bool { return l.problem != nil })
 	if len(valid) == 0 {
 		return old, err
 	}
-	isAll := c == choice{}
+	isAll := c == keyFilter{}
 	usersDiffer := slices.ContainsFunc(valid, func(l *line) bool { return !l.HasSameUser(valid[0].Key) })
 	switch {
 	case isAll && slices.ContainsFunc(valid, func(l *line) bool { return l.User != "" }):

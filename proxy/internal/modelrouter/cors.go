@@ -47,7 +47,7 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	for i, m := range models {
 		routes[i] = m.Route
 	}
-	byEngines, refusing := rt.poll(rt.votersOf(req, routes, r), r, req.Path())
+	byEngines, refusing := rt.poll(rt.corsBackendsOf(req, routes, r), r, req.Path())
 	open := slices.DeleteFunc(slices.Clone(models), func(m *routing.Model) bool {
 		if m.Route.CORS == nil {
 			// The extra route that rejects a model's closed paths must not keep that model in the list.
@@ -81,11 +81,11 @@ func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *
 			candidates = append(candidates, m.Route)
 		}
 	}
-	byFilters, voters := AllowedByFilters(req, routes, r), rt.votersOf(req, candidates, r)
-	if byFilters == nil && len(voters) == 1 && !isForList {
+	byFilters, corsBackends := AllowedByFilters(req, routes, r), rt.corsBackendsOf(req, candidates, r)
+	if byFilters == nil && len(corsBackends) == 1 && !isForList {
 		return nil
 	}
-	byEngines, _ := rt.poll(voters, r, req.Path())
+	byEngines, _ := rt.poll(corsBackends, r, req.Path())
 	return cors.MorePermissive(byFilters, byEngines)
 }
 
@@ -106,7 +106,7 @@ func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *htt
 		delete(r.Header, routing.ModelHeader)
 	}
 	if best == nil {
-		return rt.refuse(req, r, request.ErrNoRoute)
+		return rt.reject(req, r, request.ErrNoRoute)
 	}
 	req.SetRoute(best, r)
 	return rt.handlers.Handle(req, r)
@@ -119,11 +119,11 @@ type obstacle int
 const (
 	noObstacle obstacle = iota
 	runsPlugins
-	keepsAwake
-	wakes
+	delaysScaleToZero
+	causesColdStart
 	// rejectsPage means that the route's CORS filter would respond instead of its engine.
-	refusesPage
-	cannotAnswer
+	rejectsPage
+	cannotRespond
 	noRoute
 )
 
@@ -132,19 +132,19 @@ func (rt *Router) obstacle(req *request.Request, route *routing.Route, r *http.R
 	case route == nil:
 		return noRoute
 	case route.CORS != nil:
-		return refusesPage
+		return rejectsPage
 	case route.Forward == nil || !rt.admits(req, route, r):
-		return cannotAnswer
+		return cannotRespond
 	}
 	name := route.Forward.Destination().Cluster
 	c := rt.config.Table.Clusters[name]
-	switch ready, sleeps := rt.config.HasReadyServer(name), c != nil && c.ScaleToZero.Model != ""; {
-	case sleeps && ready:
-		return keepsAwake
-	case sleeps:
-		return wakes
+	switch ready, scalesToZero := rt.config.HasReadyServer(name), c != nil && c.ScaleToZero.Model != ""; {
+	case scalesToZero && ready:
+		return delaysScaleToZero
+	case scalesToZero:
+		return causesColdStart
 	case !ready:
-		return cannotAnswer
+		return cannotRespond
 	case rt.pluginCount(route) > 0:
 		return runsPlugins
 	}

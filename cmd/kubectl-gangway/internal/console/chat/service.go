@@ -33,7 +33,7 @@ func FindService(ctx context.Context, from client.Reader, t Target) (*corev1.Ser
 
 // findProxyPod returns a Ready Pod behind the Service of the target's Gateway, and the Pod's port for the target's
 // listener.
-func findDataPlane(ctx context.Context, from client.Reader, t Target) (pod types.NamespacedName, port int32, _ error) {
+func findProxyPod(ctx context.Context, from client.Reader, t Target) (pod types.NamespacedName, port int32, _ error) {
 	service, listener, err := FindService(ctx, from, t)
 	if err != nil {
 		return pod, 0, err
