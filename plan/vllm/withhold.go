@@ -63,7 +63,7 @@ func isRollingOut(s Snapshot) bool {
 		return true
 	}
 	updated, changed := deploymentUpdate(s)
-	return changed && !equality.Semantic.DeepEqual(d.Spec.Template, updated.Spec.Template)
+	return changed && !equality.Semantic.DeepEqual(s.storedDeployment().Spec.Template, updated.Spec.Template)
 }
 
 // surgeOf returns how many Pods a rollout requests beyond the replica count. A rollout adds at most one Pod for each

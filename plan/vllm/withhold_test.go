@@ -11,9 +11,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
 )
 
 var woke = time.Unix(1e9, 0)
@@ -60,6 +62,24 @@ func TestWithholdingLowersTheDeployment(t *testing.T) {
 		}
 		if *d.Spec.Replicas != tc.want || s.replicas() != 4 {
 			t.Errorf("%s: the Deployment gets %d of %d replicas, want %d of 4", name, *d.Spec.Replicas, s.replicas(), tc.want)
+		}
+	}
+}
+
+func TestQueuedModelKeepsWithholding(t *testing.T) {
+	s := turnSnapshot("a", "b")
+	s.Kueue.Enabled, s.Kueue.Served = true, true
+	s.VLLMService.Labels = map[string]string{kueue.LabelQueue: "team"}
+	s.Route.UserLabels = route.ForVLLMService(s.VLLMService).UserLabels
+	submit(s.Deployment, s)
+	for pass := range 4 {
+		p := Compute(s, woke)
+		if writes(p)["workload"] != nil {
+			s.Deployment = p.Sequences[0].Stages[0][0].Object.(*appsv1.Deployment)
+		}
+		s.VLLMService.Status = p.Status
+		if got := *s.Deployment.Spec.Replicas; got != 2 {
+			t.Errorf("after pass %d, the Deployment has %d replicas, want 2", pass, got)
 		}
 	}
 }
