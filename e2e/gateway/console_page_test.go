@@ -134,7 +134,7 @@ func rowOf(namespace, model string) string {
 }
 
 // ages differ between two readers of the same state.
-var ages = regexp.MustCompile(`\((for|in) \w+\)|at \d\d:\d\d:\d\d`)
+var ages = regexp.MustCompile(`\((for|in) \w+\)|at \d\d:\d\d:\d\d|\w+ ago\b`)
 
 // awaitWordsOfWhy waits until some elements have what pick takes from the answer of kubectl gangway why.
 func (p *consolePage) awaitWordsOfWhy(t *testing.T, selector, namespace, model string, pick func(explain.Answer) []string) {
