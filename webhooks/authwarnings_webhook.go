@@ -18,7 +18,6 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// pathAuthWarnings is the URL path at which authWarningsHandler is served.
 const pathAuthWarnings = "/validate-guards"
 
 // authWarningsHandler is a webhook that warns about missing or conflicting authentication, using package authwarnings.

@@ -14,9 +14,9 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// checkMemory rejects a ModelServing whose Pods the manager does not have enough memory to track, either alone or
-// together with the other ModelServings. The other ModelServings are not counted for an update that adds no Pods and
-// needs at most 1.5 times as much memory as before. old is nil on creation.
+// checkMemory rejects a ModelServing if the manager does not have enough memory to track its Pods, either alone or
+// together with the Pods of the other ModelServings. The other ModelServings are not counted for an update that adds no
+// Pods and needs at most 1.5 times as much memory as before. old is nil on creation.
 func (c *clusterReader) checkMemory(ctx context.Context, ms, old *workloadv1alpha1.ModelServing) field.ErrorList {
 	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(c.memoryLimit)
 	pods := names.TotalPods(&ms.Spec, replicas)

@@ -25,7 +25,6 @@ import (
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=grpcroutes;listenersets,verbs=get
 // +kubebuilder:rbac:groups=autoscaling,resources=horizontalpodautoscalers,verbs=list
 
-// pathPolicy is the URL path at which policyHandler is served.
 const pathPolicy = "/validate-policy"
 
 // policyHandler is a webhook that warns about policies, AIServices and ModelAutoscalers, and allows every request. It
@@ -82,7 +81,7 @@ func newPolicy(kind string) client.Object {
 func (h *policyHandler) state(ctx context.Context, policy client.Object) (s validating.PolicyState, err error) {
 	refs := policies.TargetsOf(policy)
 	switch p := policy.(type) {
-	case *gangwayv1alpha1.AIService, *gangwayv1alpha1.WasmPlugin: // These kinds cannot conflict with each other.
+	case *gangwayv1alpha1.AIService, *gangwayv1alpha1.WasmPlugin: // These kinds are not subject to policy conflicts, so there are no other objects to read.
 	case *gangwayv1alpha1.ModelAutoscaler:
 		ref := p.Spec.ScaleTargetRef
 		refs = []policies.Target{{Group: schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group, Kind: ref.Kind, Name: ref.Name}}

@@ -18,7 +18,6 @@ import (
 
 // +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers,verbs=list
 
-// pathReplicas is the URL path at which replicasHandler is served.
 const pathReplicas = "/mutate-replicas"
 
 // replicasHandler is a mutating webhook that preserves spec.replicas when the target of a ModelAutoscaler is updated,

@@ -15,7 +15,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
-// pathRoleReplicas is the URL path at which roleReplicasHandler is served.
 const pathRoleReplicas = "/mutate-role-replicas"
 
 // roleReplicasHandler is a mutating webhook for updates of a ModelServing. It preserves the replica count of each role

@@ -23,9 +23,9 @@ import (
 // so that computing a warning cannot cause a rejection.
 const sizeTimeout = time.Second
 
-// checkSize warns if the number of sequences that a model's engines run at once does not fit the model's request queue
-// or autoscalers. It only checks a new or changed number. The policy webhook makes the same comparison, but does not
-// see a change to the model, or a model that is applied after its policies. old is nil for a new model.
+// checkSize warns if a model's engines run fewer concurrent sequences than its request queue or autoscalers assume. It
+// only checks a new or changed number of sequences. The policy webhook makes the same comparison, but does not see a
+// change to the model, or a model that is applied after its policies. old is nil for a new model.
 func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object) []validating.Warning {
 	if now, before := maxsequences.Of(model), maxsequences.Of(old); maps.Equal(now.ByRole, before.ByRole) && maps.Equal(now.Ports, before.Ports) {
 		return nil

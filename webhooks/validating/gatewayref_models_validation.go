@@ -93,7 +93,7 @@ func (n routedNames) names() []string {
 	return slices.Concat(ptr.Deref(n.models, nil), ptr.Deref(n.aliases, nil))
 }
 
-// field returns the field path and the validation rule for entry i of s.names(), which is either a model name or an
+// field returns the field path and the validation rule for entry i of n.names(), which is either a model name or an
 // alias.
 func (n routedNames) field(i int, path *field.Path) (*field.Path, *Rule) {
 	if models := len(ptr.Deref(n.models, nil)); i >= models {

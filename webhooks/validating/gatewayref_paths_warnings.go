@@ -112,7 +112,7 @@ func (e exposure) openPrefix() string {
 }
 
 // forwardsAllBelow reports whether the route forwards every path under prefix. It ignores the entry "/", with which the
-// user deliberately exposes the operator paths.
+// user deliberately exposes the engine's administrative endpoints.
 func (e exposure) forwardsAllBelow(prefix string) bool {
 	return e.paths == nil || slices.ContainsFunc(*e.paths, func(listed string) bool {
 		return listed != routerules.AllPaths && strings.HasPrefix(prefix+"/", strings.TrimSuffix(listed, "/")+"/")

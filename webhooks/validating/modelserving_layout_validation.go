@@ -116,8 +116,8 @@ func separateServersError(r engineRole, s *engineplugin.Server) *field.Error {
 	}
 }
 
-// isRepeated reports whether several Pods would get the same hard-coded rank from a server's command. isZero is true if
-// that rank is 0, which belongs to the entry Pod.
+// isRepeated reports whether a rank that is hard-coded in a server's command would be used by more than one Pod. isZero
+// is true if that rank is 0, which belongs to the entry Pod.
 func isRepeated(r engineRole, s *engineplugin.Server, isZero bool) bool {
 	isSharedWithWorkers := !s.IsWorker && r.worker != nil && r.worker.HasCommandOfEntry
 	isOwnOfWorkers := s.IsWorker && !s.HasCommandOfEntry

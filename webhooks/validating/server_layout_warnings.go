@@ -91,7 +91,8 @@ func (l roleLayout) passesChecks() bool {
 	return !l.isBroken(servers) && !slices.ContainsFunc(l.warnings(servers), func(w Warning) bool { return w.Rule != warnNoGPU.ID })
 }
 
-// layoutWarnings checks the ranks and GPUs of each role.
+// layoutWarnings checks that each role's parallel ranks are consistent and match its number of GPUs. servers must list
+// a role's worker directly after its entry.
 func layoutWarnings(state ClusterState, servers ...server) (warnings []Warning) {
 	for len(servers) > 0 && len(warnings) < maxErrors {
 		templates := 1

@@ -23,8 +23,8 @@ type server struct {
 	// pod is the spec of the first Pod created from the template, including the environment variables that Gangway
 	// adds.
 	pod *corev1.PodSpec
-	// requestPort is the port to which the model's route sends requests, or 0 if the route does not send requests to
-	// this server.
+	// requestPort is the port on which this server should receive requests. For a ModelServing, it is 0 if the model's
+	// route does not send requests to this server.
 	requestPort int32
 	// models are the model names that the route sends to this server.
 	models []string

@@ -132,5 +132,5 @@ func vllmRequired(value string, path *field.Path) field.ErrorList {
 	return field.ErrorList{ruleVLLMRequired.required(path, "add it")}
 }
 
-// samePath is a pathNormalizer that leaves paths unchanged, for kinds without lists of named items.
+// samePath is a pathNormalizer that leaves paths unchanged. It is used for VLLMServices, which have no list of roles.
 func samePath(path string) string { return path }

@@ -31,7 +31,8 @@ var (
 	})
 )
 
-// shellModelPath matches an argument that uses $MODEL_PATH or ${MODEL_PATH}, which only a shell would expand.
+// shellModelPath matches an argument whose value starts with $MODEL_PATH or ${MODEL_PATH}, which only a shell would
+// expand.
 var shellModelPath = regexp.MustCompile(`^(-\S+=)?\$(MODEL_PATH\b|\{MODEL_PATH\})`)
 
 // weightsCommandWarnings warns if a container's command line does not use the weights that Gangway downloads, or

@@ -18,8 +18,9 @@ var warnZeroLosesRevisions = newRule(Rule{
 	Fix:         "first finish the rollout, or undo it",
 })
 
-// zeroReplicasWarnings warns if an update scales a model to zero while its Pods run other revisions than its pause or
-// partition would give new Pods. The replicas would then come back with different revisions.
+// zeroReplicasWarnings warns if an update scales a model to zero during an unfinished rollout, and its pause or
+// partition would not recreate the current mix of revisions. The replicas would then come back with different
+// revisions.
 func zeroReplicasWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	goesToZero := ptr.Deref(ms.Spec.Replicas, 1) == 0 && ptr.Deref(old.Spec.Replicas, 1) > 0
 	if !goesToZero || old.Status.Replicas == 0 || !losesRevisionsAtZero(old) {
