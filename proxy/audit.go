@@ -35,8 +35,8 @@ func (p *Proxy) closeAuditLog(drainEnd time.Time) {
 	if p.audit == nil || !p.isReporting.Load() {
 		return
 	}
-	// Unless the control plane gets the final state, it must assume that this Pod has lost its records. Waiting for a second report
-	// gives it time to write the Lease before the Pod is gone.
+	// Unless the control plane gets the final state, it must assume that this Pod has lost its records. Waiting for a
+	// second report gives the control plane time to write that state to the Pod's Lease before the Pod is gone.
 	timeout := time.After(finalReportTimeout)
 	for delivered := 0; delivered < 2; {
 		select {

@@ -16,7 +16,7 @@ const (
 	// for. Any more are closed immediately. The same allowance applies to requests.
 	maxSurplus = 128
 	// minIdleTime is how long a connection must have been idle before it can be closed in favor of any new connection,
-	// whatever their owners.
+	// regardless of which models the two connections are for.
 	minIdleTime = 5 * time.Second
 )
 
@@ -42,8 +42,8 @@ type connSet struct {
 type connSetEntry struct {
 	set         *connSet
 	reservation fairshare.Reservation
-	// surplus is true if the connection arrived over the limit and has not been given a slot since. countsAsSurplus is
-	// the same, except that it also becomes false when the connection is closed.
+	// surplus is true if the connection arrived over the connection limit and has not been given a slot in the pool
+	// since. countsAsSurplus is the same, except that it also becomes false when the connection is closed.
 	surplus, countsAsSurplus atomic.Bool
 	// closing is true if the connection must be closed after its current response.
 	closing atomic.Bool
@@ -160,7 +160,8 @@ func (c *clientConn) setRequest(request *pooledResources) {
 	}
 }
 
-// assign counts the connection toward owner, and reports whether the pool has a slot for it.
+// assign counts the connection toward owner (a namespace and model), and reports whether the connection pool has a slot
+// for it.
 func (c *clientConn) assign(owner fairshare.Owner) bool {
 	fits := c.set.setOwner(c, owner)
 	if !fits || !c.surplus.Load() {

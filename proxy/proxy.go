@@ -298,7 +298,8 @@ func (p *Proxy) valkeyFailure() valkeyerror.Reason {
 }
 
 // Demand returns the state (Active, Idle or Unknown) of each model that can scale to zero, keyed by
-// KIND/NAMESPACE/NAME.
+// KIND/NAMESPACE/NAME. For model swapping, the map can also hold a model's current use, under the key that
+// demand.UseKey returns.
 func (p *Proxy) Demand() map[string]string { return p.coldStarts.Demand() }
 
 // DemandChanged returns a channel that is signaled when the result of Demand changes for any reason other than a call

@@ -16,8 +16,8 @@ type pooledResources struct {
 	conn   *clientConn
 	bodies *body.Budget
 	slot   fairshare.Reservation
-	// hasSlot is true once the request has a slot in the pool of open requests. A request over the limit has none, and
-	// is read only to find its owner.
+	// hasSlot is true once the request has a slot in the pool of open requests. A request over the limit has no slot,
+	// and the proxy reads it only to find out which namespace and model it is for.
 	hasSlot bool
 
 	// cancel and upload are used to end the request when it is evicted. upload is nil if the request has no body.
@@ -25,8 +25,8 @@ type pooledResources struct {
 	upload *upload
 }
 
-// open reserves pooled resources for a request whose headers have been matched. It gives the request its body Budget,
-// and a Context that is canceled if the request is evicted.
+// open reserves pooled resources for a request after route matching. It gives the request its body Budget, and a
+// Context that is canceled if the request is evicted.
 func (r *pooledResources) open(req *request.Request) error {
 	owner, isKnown := ownerByHeaders(req)
 	// Only an eviction needs to call cancel, because the context also ends with net/http's request context.
@@ -55,14 +55,14 @@ func (r *pooledResources) Assign(owner fairshare.Owner) error {
 		return request.ErrNoMemory
 	}
 	if fits := r.slot.MoveTo(owner); !fits {
-		r.conn.closing.Store(true) // Connections are then equally scarce, and this connection has not been assigned to the owner.
+		r.conn.closing.Store(true) // Close the connection too: when request slots are scarce, so are connections, and this connection does not count toward the owner yet.
 		return r.limits.tooManyRequests
 	}
 	return r.takeSlots(owner)
 }
 
-// takeSlots counts the connection and the request toward their owner. It returns an error if either pool has no slot
-// for them.
+// takeSlots counts the connection and the request toward their owner (namespace and model). It returns an error if the
+// pool of connections or the pool of open requests has no slot for them.
 func (r *pooledResources) takeSlots(owner fairshare.Owner) error {
 	if fits := r.conn.assign(owner); !fits {
 		r.conn.closing.Store(true)

@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// IndexedServers returns the servers of this role whose cache index a new proxy Pod should copy from a peer. With
+// IndexedServers returns this Picker's servers whose cache index a new proxy Pod should copy from a peer. With
 // data-parallel ranks, every type of load balancing needs the index, because it also records which rank has a stored
 // response.
 func (p *Picker) IndexedServers() (servers []prefixsync.Server) {
@@ -24,8 +24,8 @@ func (p *Picker) IndexedServers() (servers []prefixsync.Server) {
 	return servers
 }
 
-// findInRoles looks up a server by ID in this role and then in the prefill role. It returns the server's Record and its
-// role's SharedState. The Record is nil if neither role has the server.
+// findInRoles looks up a server by ID in this Picker and then in its prefill Picker. It returns the server's Record and
+// the SharedState of the Picker that has it. The Record is nil if neither has the server.
 func (p *Picker) findInRoles(id uint64) (*Record, *SharedState) {
 	r := p.recordsByID()[id]
 	if r == nil && p.config.Prefill != nil {
@@ -34,7 +34,8 @@ func (p *Picker) findInRoles(id uint64) (*Record, *SharedState) {
 	return r, p.shared
 }
 
-// Export implements prefixsync.Index.Export for a server of either role. It holds the mutex only while it copies the segment.
+// Export returns one segment of a server's cache index, for a new proxy Pod to copy. It implements
+// prefixsync.Index.Export, also for prefill servers, and holds the mutex only while it copies the segment.
 func (p *Picker) Export(server uint64, number int) (prefixsync.Segment, bool) {
 	r, m := p.findInRoles(server)
 	if r == nil {
@@ -50,7 +51,9 @@ func (p *Picker) Export(server uint64, number int) (prefixsync.Segment, bool) {
 	return prefixsync.Segment{Data: segment.Encode(), Output: output, Speed: m.load.MeasuredSpeed(r.Load)}, true
 }
 
-// Import implements prefixsync.Index.Import for a server of either role. It ignores a server that has been removed since the request.
+// Import merges a segment of another proxy Pod's cache index into a server's index. It implements
+// prefixsync.Index.Import, also for prefill servers, and ignores a server that has been removed since the segment was
+// requested.
 func (p *Picker) Import(server uint64, s prefixsync.Segment) (prefixes int, _ error) {
 	segment, err := prefix.DecodeSegment(s.Data)
 	r, m := p.findInRoles(server)

@@ -52,8 +52,8 @@ type Server struct {
 // Record is the load balancing state of one server, or of one data-parallel rank. It is kept when the backend's Config
 // changes.
 type Record struct {
-	// ID is the ID of Load, and Rank is the server's index among the servers at its address. The exported fields and
-	// port never change.
+	// ID is the server's ID, as Load.ID returns it, and Rank is the server's index among the servers at its address.
+	// The exported fields and port never change.
 	ID     uint64
 	Rank   int
 	Load   *load.Server

@@ -161,7 +161,7 @@ func (p *Picker) NoteStoredResponse(server uint64, id string) {
 }
 
 // Hear applies a notice from another proxy Pod to the server's load and cache index. It ignores a notice about a server
-// that belongs to neither role.
+// that neither this Picker nor its prefill Picker knows.
 func (p *Picker) Hear(n prefixsync.Notice) {
 	r, m := p.recordsByID()[n.Server], p.shared
 	if r == nil {
@@ -190,7 +190,7 @@ func (p *Picker) Hear(n prefixsync.Notice) {
 	}
 }
 
-// LosePeers marks all calls from other proxy Pods as ended on this role's servers, because the notices that would end
+// LosePeers marks all calls from other proxy Pods as ended on this Picker's servers, because the notices that would end
 // them may never arrive.
 func (p *Picker) LosePeers() {
 	p.shared.mu.Lock()

@@ -57,8 +57,9 @@ func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
 	return list
 }
 
-// AppendPromptServers appends the servers of either role that process new prompts. During a held rollout, the servers of the failed
-// version are idle because requests avoid them, so they count only if there are no others.
+// AppendPromptServers appends to list the servers that process new prompts, which are the prefill servers if the model
+// has any. During a held rollout, the servers of the failed version are idle because requests avoid them, so they count
+// only if there are no others.
 func (p *Picker) AppendPromptServers(list []*load.Server) []*load.Server {
 	reader := cmp.Or(p.config.Prefill, p)
 	reader.shared.mu.Lock()

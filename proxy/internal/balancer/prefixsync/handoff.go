@@ -30,7 +30,7 @@ const (
 	maxResponse = peerrelay.MaxMessage - fullMessage - 1<<10
 	// segmentOverhead is an upper bound on the JSON size of a Segment without its Data.
 	segmentOverhead = 96
-	// maxOffers is how many responses can wait for the new Pod to read them.
+	// maxOffers is how many handoff responses can wait for the new Pod to read them.
 	maxOffers = 64
 )
 

@@ -13,14 +13,15 @@ import (
 )
 
 const (
-	// maxDelay is the longest that a handoff keeps a Pod from becoming Ready.
+	// maxDelay is the longest that copying a peer's prefix cache index keeps a new Pod from becoming Ready.
 	maxDelay = 5 * time.Second
 	// responseTimeout is how long a Pod waits for offers or for one response.
 	responseTimeout = time.Second
 	// maxAttempts is how many times a request is sent to one peer, because the relay can lose messages.
 	maxAttempts = 2
-	// handoffPeriod is how long a handoff can continue or begin after the Pod is Ready. In an upgrade, the control plane has just
-	// elected a new leader, and a new Pod can reach that leader before the old Pods have reconnected.
+	// handoffPeriod is how long a handoff can continue or begin after Inherit is called, even if the Pod is already
+	// Ready. In an upgrade, the control plane has just elected a new leader, and a new Pod can reach that leader before
+	// the old Pods have reconnected.
 	handoffPeriod = time.Minute
 )
 

@@ -2,8 +2,9 @@ package account
 
 import "slices"
 
-// Verified returns the credentials that identified the accounts. The request's other credentials are unverified text
-// that the client has chosen.
+// Verified returns the request's credentials that the accounts' policies have recognized: the API keys that they
+// define, and the last token that they accepted. The request's other credentials are unverified text that the client
+// has chosen.
 func (c *Credentials) Verified(accounts Accounts) (verified []string) {
 	for i, credential := range c.values {
 		isKey := slices.ContainsFunc(accounts, func(a Account) bool { return a.Keys[c.hashes[i]] != "" })

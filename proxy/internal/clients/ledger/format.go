@@ -65,7 +65,8 @@ const (
 	cacheWrites figure = "cache-writes:"
 )
 
-// figures lists all figures. Each figure comes before the figure that is subtracted from it.
+// figures lists all kinds of figure (the quantities that the ledger counts). Each figure comes before the figure that
+// is subtracted from it.
 var figures = [...]figure{charged, refunded, estimated, corrected, cacheWrites}
 
 // addTo applies the totals from a page of this figure to a report row, by adding or subtracting them as the figure

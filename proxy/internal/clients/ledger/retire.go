@@ -43,8 +43,8 @@ func (l *Ledger) dropOld(now time.Time) {
 	}
 }
 
-// forgetOldNames frees memory for today's users by merging the users of the oldest days into spending.OtherUsers. The
-// caller holds the lock.
+// forgetOldNames frees memory for today's users by merging the users of the oldest days into spending.OtherUsers, if
+// memory is short. The caller holds the lock.
 func (l *Ledger) forgetOldNames(now time.Time) {
 	forgotten := l.namesSince
 	for _, s := range l.oldestFirst() {
@@ -58,8 +58,8 @@ func (l *Ledger) forgetOldNames(now time.Time) {
 	}
 }
 
-// retireOld retires the sheets whose period ended more than recoveryWindow ago, and other sheets while memory is short.
-// The caller holds store.writeMu, and must have just flushed all sheets.
+// retireOld discards the running totals of the sheets whose period ended more than recoveryWindow ago, and of other
+// sheets while memory is short. The caller holds store.writeMu, and must have just flushed all sheets.
 func (l *Ledger) retireOld(now time.Time) error {
 	l.mu.Lock()
 	sheets := l.oldestFirst()

@@ -24,7 +24,7 @@ const (
 // roster lists the users who are tracked by name in one month, as far as this proxy Pod knows them. The Ledger's lock
 // guards it.
 type roster struct {
-	// users is keyed by canonical names, and so is unregistered.
+	// users is the set of named users. Its keys have canonical names, as do the keys of unregistered.
 	users map[Client]bool
 	// counts holds the number of named users of each client.
 	counts map[Client]int

@@ -21,7 +21,8 @@ const (
 	// maxSpellings is how many non-canonical spellings of a user get their own row in a budget. Further spellings use
 	// the canonical row, because an address with 20 letters has a million spellings.
 	maxSpellings = 4
-	// spellingsLifetime is how long the spellings from a roster are reused, so that clients cannot keep Valkey busy with scans.
+	// spellingsLifetime is how long the spellings of user names that were read from a roster in Valkey are cached, so
+	// that clients cannot keep Valkey busy with scans.
 	spellingsLifetime = 30 * time.Second
 )
 

@@ -14,7 +14,7 @@ type sums struct {
 	claims spending.UserClaims
 	// only limits the report to one client or user. If its Name is empty, all rows count.
 	only Client
-	// day and figure belong to the page that is being read.
+	// day and figure describe the page (the Valkey hash of sums) that is being read.
 	day        string
 	figure     figure
 	dayHasRows bool

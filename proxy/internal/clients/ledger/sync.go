@@ -241,7 +241,8 @@ func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Durati
 	return r.result, nil
 }
 
-// restartTotals calls sheet.restartTotals, and updates the memory counter. The caller holds the lock.
+// restartTotals starts new running totals for a sheet, which keep only the amounts that were never sent, and updates
+// the memory counter. The caller holds the lock.
 func (l *Ledger) restartTotals(s *sheet) {
 	*l.memoryOf(s) -= s.size()
 	s.restartTotals()

@@ -19,7 +19,7 @@ func (l Limit) String() string {
 	return [...]string{"requests per minute", "tokens per minute", "tokens per hour"}[l]
 }
 
-// Limits holds the rate limits of one counter.
+// Limits holds the rates and the burst allowance that apply to one counter.
 type Limits struct {
 	// Rates holds the allowance per period, indexed by Limit. 0 means no limit.
 	Rates [limitCount]int64
@@ -118,7 +118,8 @@ type Decision struct {
 	RetryAfter time.Duration
 	// UsedUp is true if Limit would have no capacity even without the reservations of open requests.
 	UsedUp bool
-	// Earliest is the time until none of the exceeded limits is used up, ignoring the reservations of open requests.
+	// Earliest is the time until none of the exceeded limits is used up any longer. It ignores the reservations of open
+	// requests.
 	Earliest time.Duration
 }
 

@@ -23,7 +23,7 @@ const confirmations = 5
 type diagnosis struct {
 	mu             sync.Mutex
 	reported, last valkeyerror.Reason
-	// repeats is the number of consecutive probes whose result was last.
+	// repeats counts how many consecutive probes have had the result in the field last.
 	repeats int
 }
 
