@@ -17,8 +17,8 @@ const maxReason = 1024
 type Report struct {
 	// Node is the proxy Pod's xDS node ID: NAMESPACE/GATEWAY/POD.
 	Node string `json:"-"`
-	// Version is the version of the last snapshot whose resources the proxy Pod has all accepted. It is empty if the
-	// Pod has not accepted a whole snapshot on this connection.
+	// Version is the version of the last snapshot that the proxy Pod has accepted in full. It is empty if the Pod has
+	// not accepted a whole snapshot on this connection.
 	Version string `json:"version,omitempty"`
 	// Errors maps a resource type, such as Listener, to the proxy Pod's own explanation of why resources of that type
 	// were rejected or do not work.

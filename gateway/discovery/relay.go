@@ -71,8 +71,8 @@ func (in inbox) deliverTo(stream peerrelay.Stream) {
 func (in inbox) put(d peerrelay.Delivery) {
 	if len(in) == cap(in) {
 		in.clear()
-		// The dropped deliveries may have announced that calls of other Pods ended. Reporting zero peers makes the
-		// proxy Pod forget its peers' open calls.
+		// The dropped deliveries may have announced that requests through other proxy Pods have ended. Reporting zero
+		// peers makes this Pod forget its peers' open requests.
 		in <- peerrelay.Delivery{Peers: 0}
 	}
 	in <- d

@@ -49,8 +49,8 @@ type Options struct {
 	// RequestsPerSecond is the rate limit for each client address. It applies per address so that an unauthenticated
 	// client cannot lock out other clients. 0 means no limit.
 	RequestsPerSecond int
-	// Live reads from the API server, and is used for the proxy Pods and their Leases. Cached reads from a cache, and
-	// is used for the status of Gateways.
+	// Live reads the proxy Pods, their Leases and ModelAutoscalers from the API server. Cached reads the status of
+	// Gateways and HTTPRoutes from a cache.
 	Live, Cached client.Reader
 	// Ready serves /readyz.
 	Ready http.Handler

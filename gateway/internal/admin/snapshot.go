@@ -69,8 +69,8 @@ var public = sets.New(strings.Fields(`
 	Revision.Models Revision.Adapters Revision.Others Revision.Servers
 `)...)
 
-// credential matches the names of headers and query parameters that are likely to carry a credential in a route's
-// match.
+// credential matches the names of headers and query parameters whose value in a route match is likely to be a
+// credential.
 var credential = regexp.MustCompile(`(?i)auth|key|token|secret|cookie|pass|credential|sig|session|jwt`)
 
 // shown returns a header or query parameter match as it may appear in a response: the value is hidden if the name

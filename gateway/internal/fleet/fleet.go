@@ -27,8 +27,8 @@ var errNotStarted = errors.New("the control plane has not read all objects yet")
 type View struct {
 	Planes
 	index atomic.Pointer[index]
-	// changed is called with the key of each model whose Gateways, draining Pods or other questions to the proxy Pods
-	// have changed.
+	// changed is called with a model's key when its Gateways, draining Pods, load query or revision comparison may have
+	// changed.
 	changed func(model string)
 	// sharing lists the namespaces whose models can be swapped with each other.
 	sharing []string

@@ -77,8 +77,8 @@ type model struct {
 	comparison string
 }
 
-// hasSameQuestions reports whether two index entries for a model have the same Gateways, and ask their proxy Pods about
-// the same drains, load query and revision comparison.
+// hasSameQuestions reports whether two index entries for a model have the same Gateways, and request the same reports
+// from the proxy Pods: on draining Pods, a load query and a revision comparison.
 func (m *model) hasSameQuestions(other *model) bool {
 	return slices.Equal(m.gateways, other.gateways) && maps.EqualFunc(m.draining, other.draining, slices.Equal) &&
 		m.loadQueryTime.Equal(other.loadQueryTime) && m.comparison == other.comparison

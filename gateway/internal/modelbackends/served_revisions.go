@@ -155,8 +155,8 @@ func ForNames(s *aiinfrav1alpha1.VLLMServiceSpec) aiinfrav1alpha1.VLLMServiceSpe
 	}
 }
 
-// declaredPort returns the port that a VLLMService's Pod was given by spec.port, or otherwise if the Pod does not
-// declare it.
+// declaredPort returns the port that spec.port has given to a VLLMService's Pod. If the Pod does not declare that port,
+// it returns the argument otherwise.
 func declaredPort(s *engine.Server, otherwise int32) int32 {
 	for _, p := range s.Container().Ports {
 		if p.Name == names.PortHTTP {

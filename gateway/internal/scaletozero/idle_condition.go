@@ -22,7 +22,7 @@ const (
 
 // ProxyReport is what a running proxy Pod reports about a model that its Gateway routes to.
 type ProxyReport struct {
-	// Name is the name of the proxy Pod.
+	// Name is the proxy Pod's NAMESPACE/NAME.
 	Name string
 	// State is the last state that the proxy Pod reported for the model (Active, Idle or Unknown), or empty.
 	State string

@@ -50,7 +50,8 @@ type completedPass struct {
 	validUntil time.Time
 	// nextOnChange is the earliest time at which a change in the cluster causes a pass.
 	nextOnChange time.Time
-	// nextOnRequest is the earliest time for any pass. It lets the API server rest if listing takes more than a second.
+	// nextOnRequest is the earliest time for any pass. It limits the load on the API server if listing takes more than
+	// a second.
 	nextOnRequest time.Time
 }
 

@@ -90,9 +90,9 @@ func hasPausedRollout(ms *workloadv1alpha1.ModelServing) bool {
 	return strategy != nil && strategy.Paused && ms.Status.CurrentRevision != ms.Status.UpdateRevision
 }
 
-// findCanariesOfVLLMService is findCanaries for a VLLMService. It relies on the fact that a Deployment in a rollout
-// divides added replicas between its old and new templates. The Deployment's status says only how many Pods are new,
-// not which.
+// findCanariesOfVLLMService counts the canaries among a VLLMService's unscheduled Pods, and also returns the Pods that
+// are not canaries. It relies on the fact that a Deployment in a rollout divides added replicas between its old and new
+// templates. The Deployment's status says only how many Pods are new, not which.
 func findCanariesOfVLLMService(ctx context.Context, from client.Reader, t target, unscheduled []*corev1.Pod) (canaries, []*corev1.Pod, error) {
 	var d appsv1.Deployment
 	err := from.Get(ctx, client.ObjectKey{Namespace: t.subject.Model.Namespace, Name: names.Deployment(t.subject.Model.Name)}, &d)

@@ -44,8 +44,8 @@ func findCapacityProblem(ctx context.Context, from client.Reader, t target, now 
 	}
 	// Surge replicas are not part of the requested replica count.
 	unscheduledCanaries = min(found.unscheduled, t.replicas-t.serving)
-	// A canary's replacement can get the new template too. So beyond the first canary, compensate for only as many
-	// canaries as there are serving replicas.
+	// A canary's replacement can get the new template too. So compensate for at most as many canaries as there are
+	// serving replicas, or for one if none is serving.
 	unscheduledCanaries = min(unscheduledCanaries, max(1, t.serving))
 
 	var causes []string
