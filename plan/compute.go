@@ -130,8 +130,8 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 	return st, append(slices.Clone(p.Events), events...)
 }
 
-// withFaultsOfDownload returns a copy of p whose WeightsReady condition reports a failed write of the download Job. It
-// returns p unchanged if no such write has failed.
+// withFaultsOfDownload returns a copy of p whose WeightsReady condition reports the rejection if the API server has
+// rejected the download Job. It returns p unchanged if no write of a Job has failed.
 func (p Plan) withFaultsOfDownload(s state.Snapshot, faults []action.Fault, now time.Time) Plan {
 	isOfJob := func(f action.Fault) bool { return action.KindOf(f.Action.Object) == "Job" }
 	if s.ModelServing.Spec.Weights == nil || !slices.ContainsFunc(faults, isOfJob) {

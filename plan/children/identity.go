@@ -20,7 +20,6 @@ type Identity struct {
 	Revision, RoleHash string
 }
 
-// labels returns all labels that Gangway sets.
 func (id *Identity) labels() [7]value {
 	entry := ""
 	if id.Entry {

@@ -256,8 +256,8 @@ func (x *explanation) pastMoves(record *workloadv1alpha1.FailedStartsStatus) []F
 	return []Finding{f}
 }
 
-// errorsOfMoves returns a sentence for each distinct startup error that caused one of the moves. Moves that Gangway
-// 0.7.0 recorded do not include an error.
+// errorsOfMoves returns a sentence about the startup error that caused each move, omitting consecutive duplicates.
+// Moves that Gangway 0.7.0 recorded do not include an error.
 func errorsOfMoves(all ...workloadv1alpha1.MoveStatus) (sentences []string) {
 	for _, move := range all {
 		if move.Error != "" {

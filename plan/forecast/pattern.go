@@ -71,8 +71,8 @@ func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
 	return p, true
 }
 
-// add extends the pattern's ordinal range with the write is. It reports whether that write repeats the earlier write
-// was, with the same ordinal stride as the other writes in its pool.
+// add extends the pattern's ordinal range with a write (the parameter is). It reports whether that write repeats an
+// earlier write (the parameter was) for a lower ordinal, with the same stride as the other writes in its pool.
 func (p pattern) add(was, is action.Action) bool {
 	from, known := unitOf(was.Object, p.byGroup)
 	to, _ := unitOf(is.Object, p.byGroup)

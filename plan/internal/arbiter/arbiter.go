@@ -67,7 +67,7 @@ type Proposal struct {
 	// Group is nil for a Pod that does not belong to any group.
 	Group   *Group
 	Replica *target.Replica
-	// CanWait is true if the proposal can be postponed, and so must pass the checks in gates.go.
+	// CanWait is true if the proposal must pass the checks in gates.go, which can postpone it.
 	CanWait bool
 	// Hung, if not nil, is the role replica whose hung engine caused the proposal. The proposal is then subject to the
 	// limits in hangs.go.

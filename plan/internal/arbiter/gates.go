@@ -136,7 +136,8 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 	return true
 }
 
-// holdGate postpones all rollout steps while the rollout is held because the update revision fails requests.
+// holdGate postpones all rollout steps while the rollout is held because the update revision, or one of its Pods, fails
+// requests.
 func holdGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(p.Reason == ReasonRollout && k.outcome.Held, WaitHold)
 }
@@ -147,8 +148,8 @@ func weightsGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	return waitIf(p.Reason == ReasonRollout && k.outcome.AwaitsWeights(), WaitWeights)
 }
 
-// queueGate postpones all deletions while the scheduler's queue does not accept new Pods, because the deleted Pods
-// would not come back.
+// queueGate postpones rollout steps and escalated recoveries while the scheduler's queue does not accept new Pods,
+// because the deleted Pods would not come back.
 func queueGate(k *gatekeeper, _ *Proposal) action.WaitReason {
 	return waitIf(k.outcome.Refusal != nil, action.WaitQueue)
 }

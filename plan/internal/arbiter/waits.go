@@ -50,7 +50,6 @@ func (g *Group) setWait(u *target.Unit, wait action.Wait) {
 	g.waits[u] = wait
 }
 
-// postpone records that a proposal has to wait, and for which reason.
 func (g *Group) postpone(p *Proposal, reason action.WaitReason) {
 	u := p.unit()
 	switch {

@@ -29,8 +29,8 @@ func hasServed(m *target.Model, r *target.Replica) bool {
 	return slices.ContainsFunc(m.Groups, func(g *target.Group) bool { return slices.ContainsFunc(g.OfRole(r.Role), proves) })
 }
 
-// newEntry creates the entry for a failing replica, and marks it immediately if its revision has never served. A record
-// with any other state therefore proves that the revision has served.
+// newEntry creates the entry for a failing replica. If the replica's revision has never served, it sets the record's
+// state to RevisionUnproven immediately, so a record with any other state proves that the revision has served.
 func newEntry(m *target.Model, g *target.Group, r *target.Replica) *Entry {
 	record := workloadv1alpha1.FailedStartsStatus{Group: g.Name, RoleID: r.ID, Revision: r.Target().Name}
 	if !hasServed(m, r) && !losesItsProof(m, r) {

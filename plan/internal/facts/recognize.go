@@ -20,8 +20,8 @@ import (
 
 // Strategy tells this package what it needs to know about the rollout type.
 type Strategy interface {
-	// RollsRoles reports whether a rollout updates a group's role replicas one at a time, rather than the whole group
-	// at once.
+	// RollsRoles reports whether a rollout updates a group's role replicas individually, rather than the whole group at
+	// once.
 	RollsRoles() bool
 }
 

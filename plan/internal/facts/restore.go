@@ -22,8 +22,8 @@ import (
 // older than all others.
 const restoredNumber = 0
 
-// IsRestored reports whether a revision was rebuilt from its Pods. The status may not refer to such a revision, because
-// it could not do so while the revision was lost.
+// IsRestored reports whether a revision was rebuilt from its Pods. The status might not mention such a revision,
+// because it could not name the revision while that was lost.
 func IsRestored(rev *state.Revision) bool { return rev != nil && rev.Number == restoredNumber }
 
 // RestoredInUse returns a rebuilt revision that outdated Pods of a role still use, or nil if there is none. An empty

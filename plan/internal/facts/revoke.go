@@ -20,7 +20,7 @@ func (m *Model) withoutRevocableSteps(strategy Strategy) *workloadv1alpha1.Model
 		return nil
 	}
 	isRevocable := func(group, roleID string) bool {
-		// Unless roles are rolled out one by one, all Pods of a group must end up with the same revision.
+		// Unless role replicas are rolled out individually, all Pods of a group must end up with the same revision.
 		wouldMixRevisions := !strategy.RollsRoles() && m.hasUpdatedPod(group)
 		return !wouldMixRevisions && m.canServeAgain(UnitName{Group: group, RoleID: roleID})
 	}

@@ -44,8 +44,8 @@ type Stuck struct {
 }
 
 // findStuck returns the Pods that have not stopped within StopTime after their grace period. It covers at most as many
-// role replicas as the model has, or two for a smaller model. Without that limit, a model whose Pods never stop would
-// eventually occupy all of the cluster's GPUs.
+// role replicas as the spec requires, or two if the spec requires only one. Without that limit, a model whose Pods
+// never stop would eventually occupy all of the cluster's GPUs.
 func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 	var late []*corev1.Pod
 	for _, pod := range s.Pods {
