@@ -47,7 +47,6 @@ const examples = `  # Preview an update
   git worktree add ../main origin/main
   kubectl gangway plan -f models/ --from-dir=../main/models`
 
-// options holds the flags of the plan command.
 type options struct {
 	*cli.Options
 	files          genericclioptions.FileNameFlags

@@ -13,8 +13,8 @@ import (
 )
 
 // isKueueEnabled infers the chart value kueue.enabled, because users cannot read the manager's flags. Unless the stored
-// model shows otherwise, it assumes that the setting is on if Kueue is installed. It returns false if the model has no
-// queue before or after the change.
+// model shows otherwise, it assumes that the setting is on if Kueue is installed. It returns false if neither the
+// stored model nor the changed model has a queue.
 func isKueueEnabled(a applied, source memoryclient.Source) (bool, error) {
 	if a.before != nil && isModel(a.before) && kueue.QueueOf(a.before) != "" {
 		old, err := decodeModel(a.before)
@@ -30,8 +30,8 @@ func isKueueEnabled(a applied, source memoryclient.Source) (bool, error) {
 	return source.HasKind(kueue.API.GangKind())
 }
 
-// markOutsideQueue adds the condition that the controller reports when a running model gets a queue label. Without it, the
-// observer would conclude from the older conditions that the manager ignores the label.
+// markOutsideQueue adds the OutsideQueue condition, which the controller reports when a running model gets a Kueue
+// queue label. Without it, the observer would conclude from the older conditions that the manager ignores the label.
 func (p *planner) markOutsideQueue(a applied, conditions *[]metav1.Condition) error {
 	if a.before == nil || kueue.QueueOf(a.before) != "" {
 		return nil

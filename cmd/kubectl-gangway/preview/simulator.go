@@ -89,7 +89,6 @@ func (c *simulator) adopt(ctx context.Context, v *aiinfrav1alpha1.VLLMService, n
 	return writes, err
 }
 
-// route returns the route planner's input for a model.
 func (c *simulator) route(ctx context.Context, obj *unstructured.Unstructured) (route.Input, error) {
 	model, err := decodeModel(obj)
 	if err != nil {
@@ -121,8 +120,9 @@ const (
 	roundTime = time.Hour
 )
 
-// settle simulates the controllers for the given models, oldest first. It repeats that for models that share a hostname
-// until the assignment of served names to models stops changing, for at most maxRounds rounds.
+// settle simulates the controllers for the given models in order, so the oldest model should come first. It repeats
+// that for models that share a hostname until the assignment of served names to models stops changing, for at most
+// maxRounds rounds.
 func (c *simulator) settle(ctx context.Context, models []*unstructured.Unstructured, start time.Time) error {
 	for round := range maxRounds {
 		var sharingHost []*unstructured.Unstructured

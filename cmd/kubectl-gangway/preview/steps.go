@@ -26,13 +26,13 @@ type step struct {
 	reasons []string
 	// serving is the number of ServingGroups that can serve requests during the step.
 	serving int
-	// waitsFor lists the budgets that the step has to wait for.
+	// waitsFor describes the rollout budgets and other limits that the step's deletions have to wait for.
 	waitsFor []string
 }
 
 // steps converts a forecast to the rows of the rollout table. A Pod that is deleted in one forecast step and created in
-// the next appears in a single row, as recreated. If inPairs is true, a prefill server that only waits for its decode
-// servers to drain appears in their row too.
+// the next appears in a single row, as recreated. If inPairs is true (see rollsOutPairs), the deletion of a prefill
+// server that only waits for its decode servers to drain appears in the same row as those servers.
 func steps(f *forecast.Forecast, inPairs bool) []*step {
 	var all []*step
 	for _, s := range f.Steps {

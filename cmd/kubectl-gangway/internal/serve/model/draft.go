@@ -100,7 +100,7 @@ func methodOf(config gjson.Result, d *Draft) engine.DraftMethod {
 		return engine.MethodMTP
 	case !d.Shape.Support.IsListed || d.Shape.Layers <= deepestHead:
 		return ""
-	case d.Shape.MTPLayers > 0: // The engines load only the MTP layers of a complete model that has them, if it is used as a draft model.
+	case d.Shape.MTPLayers > 0: // If a complete model with MTP layers is used as a draft model, the engines load only its MTP layers.
 		return engine.MethodMTP
 	}
 	return engine.MethodDraftModel

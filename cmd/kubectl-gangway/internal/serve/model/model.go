@@ -191,8 +191,9 @@ func (m *Model) IsNamed(words ...string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(own, word) })
 }
 
-// IsVersionOf reports whether the model is the given repository's model, a copy of it, or a quantized version of it.
-// Such versions either name the original in their model card, or add a format suffix to its name.
+// IsVersionOf reports whether the model appears to be the given repository's model, a copy of it, or a quantized
+// version of it. Such versions either name the original in their model card, or add a format suffix to its name. A
+// fine-tuned model that names the repository as its base also matches.
 func (m *Model) IsVersionOf(repository string) bool {
 	own, other := strings.ToLower(path.Base(m.Model)), strings.ToLower(path.Base(repository))
 	return strings.EqualFold(m.Base, repository) || formatSuffix.ReplaceAllString(own, "") == formatSuffix.ReplaceAllString(other, "")

@@ -8,7 +8,7 @@ import (
 )
 
 // Shape holds the dimensions of a model that determine its KV cache size and how it can be split across GPUs. A
-// dimension that the configuration does not specify is 0.
+// dimension that is unknown is 0.
 type Shape struct {
 	Layers int
 	// Context is the model's context window: the maximum number of tokens in a request.
@@ -28,8 +28,8 @@ type Shape struct {
 	IsGuess bool
 
 	heads, cacheHeads, headSize int
-	// full describes the layers that cache all tokens of a request, and sliding the layers that cache only a sliding
-	// window.
+	// full describes the layers that cache all tokens of a request, and sliding describes the layers that cache only a
+	// sliding window.
 	full, sliding attention
 	window        int
 	state         state

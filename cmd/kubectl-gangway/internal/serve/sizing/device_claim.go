@@ -115,7 +115,8 @@ func (p Pool) IsNamedIn(selector string) bool {
 	return !slices.ContainsFunc(conditions, func(text string) bool { return !strings.Contains(selector, text) })
 }
 
-// matchedOffers returns all offers that match the pool's CEL conditions, including offers that do not belong to the pool.
+// matchedOffers returns all offers (sets of identical GPUs on one node) that match the pool's CEL conditions, including
+// offers that do not belong to the pool.
 func (f nodeFinder) matchedOffers(p Pool) []offer {
 	return slices.DeleteFunc(f.deviceOffers(f.nodes), func(o offer) bool {
 		return !slices.ContainsFunc(p.kinds, func(k *nodeKind) bool {

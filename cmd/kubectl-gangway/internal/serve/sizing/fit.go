@@ -122,8 +122,9 @@ func layouts(m *model.Model, pools []Pool, constraints Constraints) (all []Layou
 	for _, pool := range pools {
 		for nodes := 1; nodes <= pool.Nodes; nodes++ {
 			for each := 1; each <= pool.GPUsPerNode; each++ {
-				// A multi-node replica uses whole nodes, unless the user has set the node count. Part of a node must be
-				// a power of two, because odd counts would leave GPUs that no other model can use.
+				// Unless the user has set the number of GPUs or nodes, a multi-node replica uses whole nodes. Unless
+				// the user has set the number of GPUs, a part of a node must be a power of two, because other counts
+				// would leave GPUs that no other model can use.
 				isUsual := each == pool.GPUsPerNode || (nodes == 1 || constraints.Nodes > 0) && each&(each-1) == 0
 				isRequested := constraints.GPUs == nodes*each || constraints.GPUs == 0 && isUsual
 				if !isRequested || cmp.Or(constraints.Nodes, nodes) != nodes {

@@ -41,7 +41,8 @@ type Hardware struct {
 	// HasOwnShare is true if the user has set the engine's GPU memory utilization, as a fraction of the whole GPU's
 	// memory.
 	HasOwnShare bool
-	// Obstacles are checks for nodes to avoid, ordered from the hardest problem to fix to the easiest.
+	// Obstacles detect nodes to avoid, such as nodes whose GPU driver is too old. They are ordered from the hardest
+	// problem to fix to the easiest.
 	Obstacles []Obstacle
 	// Queue limits the choice to the nodes of a Kueue queue. It is nil without a queue, or if the queue cannot be read.
 	Queue *kueueflavors.Queue

@@ -119,9 +119,9 @@ func (l Layout) DefaultSequences() int {
 }
 
 // sequences returns how many sequences fit into a cache of the given size, from 1 up to most, or 0 if the model has no
-// recurrent state. Larger results are rounded down, so that a small change in the estimate does not change the
-// manifest. The result is also capped at the user's batch size, because vLLM rejects more sequences than a step has
-// tokens.
+// recurrent state. A result above leastSequences is rounded down to a multiple of it, so that a small change in the
+// estimate does not change the manifest. The result is also capped at the user's batch size, because vLLM rejects more
+// sequences than a step has tokens.
 func (l Layout) sequences(c model.Cache, bytes float64, most int) int {
 	if !c.HasState() {
 		return 0
@@ -208,7 +208,7 @@ func (l Layout) stateBytes(m *model.Model) float64 {
 		return float64(l.expectedSequences()-1) * c.SequenceBytes()
 	case m.Shape.IsGuess: // Blocks may be larger than estimated.
 		return float64(l.Settings.Sequences) * c.SequenceBytes()
-	default: // vLLM exits without one block per sequence.
+	default: // vLLM exits unless the cache has at least one block per sequence.
 		return float64(l.Settings.Sequences) * c.BlockBytes()
 	}
 }

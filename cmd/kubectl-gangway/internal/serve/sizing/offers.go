@@ -103,7 +103,7 @@ func IsInMIGMode(resource corev1.ResourceName, node *corev1.Node) bool {
 		return false
 	}
 	gpu := gpulabels.OfNode(resource, node)
-	return gpu.MiB > 0 && !gpu.IsPart() // Without labels, the resource could be counting MIG slices.
+	return gpu.MiB > 0 && !gpu.IsPart() // Without GPU labels on the node, the resource could be counting MIG slices.
 }
 
 // IsDeviceInMIGMode reports whether a DRA device is a whole GPU that an engine cannot use because it is in MIG mode.

@@ -272,8 +272,9 @@ func (f nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 	return pools
 }
 
-// take returns how many GPUs of a kind each schedulable node can provide in addition to the devices in taken, and adds those GPUs to
-// taken. This avoids counting memory twice with dynamic MIG, where slices of different kinds overlap.
+// take returns how many GPUs of a kind each schedulable node can provide in addition to the DRA devices in taken, and
+// adds the new DRA devices to taken. This avoids counting memory twice with dynamic MIG, where slices of different
+// kinds overlap.
 func (f nodeFinder) take(k *nodeKind, taken map[string][]*dra.Device) (open []int) {
 	if k.class == "" {
 		return k.gpusOfNodes(acceptsPods)

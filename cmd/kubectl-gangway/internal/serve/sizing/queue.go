@@ -152,8 +152,9 @@ func (h Hardware) reaches(a kueueflavors.Assignment, node *corev1.Node) bool {
 	return selectsNode(a, node) && h.selects(node) && h.untolerated(withoutToleratedTaints(node, a)) == ""
 }
 
-// assumeInQueue returns the kinds of nodes that an autoscaler would add for flavors without nodes. For a flavor without labels, it assumes
-// new nodes only if no existing nodes qualify. whyNone is the error to report if the caller ends up with no kinds.
+// assumeInQueue returns the kinds of nodes that an autoscaler would add for Kueue flavors without nodes. For a flavor
+// without labels, it assumes new nodes only if hasCandidates is false, which means that no existing nodes qualify.
+// whyNone is the error to report if the caller ends up with no kinds.
 func (f nodeFinder) assumeInQueue(hasCandidates bool) (kinds []*nodeKind, whyNone error) {
 	resource, class := cmp.Or(f.Resource, NVIDIA), f.assumedClass()
 	for _, a := range f.assignments(f.quotaName(resource, class)) {
