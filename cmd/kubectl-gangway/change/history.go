@@ -59,7 +59,6 @@ func readHistory(ctx context.Context, o *cli.Options, c client.Client, argument 
 	return readRevisions(ctx, c, ms)
 }
 
-// readRevisions reads the ControllerRevisions of a ModelServing.
 func readRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) (*history, error) {
 	var list appsv1.ControllerRevisionList
 	if err := c.List(ctx, &list, client.InNamespace(ms.Namespace), client.MatchingLabels{names.LabelModelServing: ms.Name}); err != nil {
@@ -108,8 +107,9 @@ func (h *history) errNoRevisions() error {
 	return fmt.Errorf("ModelServing %q has no revisions: Gangway has not processed it yet; see kubectl gangway why %s", h.ms.Name, cli.ModelServing.Argument(h.ms.Name))
 }
 
-// previous returns the latest revision other than the update revision, or nil if there is none. If the rollout is held,
-// it prefers the last revision that is known to work, because the revisions in between may have failed too.
+// previous returns the latest revision other than the update revision, or nil if there is none. If the rollout is held
+// (RolloutStalled is true), it prefers the last revision that is known to work, because the revisions in between may
+// have failed too.
 func (h *history) previous() (latest *appsv1.ControllerRevision) {
 	isHeld := meta.IsStatusConditionTrue(h.ms.Status.Conditions, workloadv1alpha1.ConditionRolloutStalled)
 	for _, r := range slices.Backward(h.revisions) {

@@ -61,7 +61,6 @@ To see every change in each revision, use -o wide.`,
 	return cmd
 }
 
-// print prints all revisions in the given output format.
 func (h *history) print(ctx context.Context, o *cli.Options, c client.Client, output string) error {
 	if output == "name" {
 		for _, r := range h.revisions {

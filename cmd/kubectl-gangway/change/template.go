@@ -36,7 +36,7 @@ func readTemplate(r *appsv1.ControllerRevision) (template, error) {
 	if err := json.Unmarshal(r.Data.Raw, &t); err == nil && len(t.Roles) > 0 {
 		return t, nil
 	}
-	decoded, err := revision.Decode(r) // Decode also understands Kthena's revision format.
+	decoded, err := revision.Decode(r) // Decode also reads the revisions written by Kthena, whose API Gangway supports.
 	if err != nil {
 		return t, err
 	}

@@ -49,8 +49,8 @@ var dependentFields = []struct {
 	{"weights.jobPod", func(c *comparison, path string) bool { return c.wasRemovedWithWeights(path) || c.jobLosesVolume() }},
 }
 
-// roleLimits lists the rollout limits of a role. They are restored if the rollback adds the role back or scales it up
-// from zero.
+// roleLimits lists the rollout limits of a role. They are reset to the target revision's effective values if the
+// rollback adds the role back or scales it up from zero.
 var roleLimits = []string{"maxUnavailable", "maxSurge", "partition"}
 
 // accessFields lists the gatewayRef fields that determine who can reach the model. Clients and access policies depend

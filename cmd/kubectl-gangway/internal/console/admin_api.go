@@ -47,8 +47,8 @@ func (a adminAPI) load(ctx context.Context, model string) ([]adminapi.Backend, e
 	return adminclient.List[adminapi.Backend](ctx, c, "/v1/backends", url.Values{"load": {model}})
 }
 
-// usage returns the usage totals by day, client and model for the month that starts at the given time. If only some
-// Gateways can be read, it reports the others in Sums.Failures instead of failing.
+// usage returns the usage totals by day, client and model for the month that starts at the given time. It fails if no
+// Gateway can be read. If only some can be read, it reports the others in Sums.Failures.
 func (a adminAPI) usage(ctx context.Context, month time.Time) (sums page.Sums, _ error) {
 	c, err := a.client(ctx)
 	if err != nil {

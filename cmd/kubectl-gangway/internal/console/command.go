@@ -24,7 +24,6 @@ with each model. The console is read-only, uses the permissions in your kubeconf
 The console shows all namespaces if you have permission to list their models, and otherwise only your own namespace.
 The command prints a URL that includes the access token for the console.`
 
-// flags holds the flags of kubectl gangway console.
 type flags struct {
 	connection adminclient.Connection
 	port       int

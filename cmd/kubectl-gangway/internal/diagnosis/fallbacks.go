@@ -22,8 +22,8 @@ func isOnHost(m modelinfo.View) bool {
 	return m.GatewayRef != nil && m.Host != nil && m.Object.GetDeletionTimestamp() == nil
 }
 
-// addAlternateModels adds a finding for a model without available replicas that names the models that can receive its
-// requests instead: the models that share an alias with it, and its fallback model.
+// addAlternateModels adds a finding if the model has no available replicas and other models can receive its requests.
+// The finding names the models that share an alias with this model, and its fallback model.
 func (a *Result) addAlternateModels(ctx context.Context, c client.Reader, m evidence.Model) error {
 	own := m.View()
 	if own.Available > 0 || !isOnHost(own) {

@@ -21,8 +21,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// addPolicies adds a finding for each policy that a user may expect to be in effect for the model, but that is not or
-// has a broken reference.
+// addPolicies adds a finding for each policy that a user may expect to apply to the model, if the policy does not apply
+// or has a broken reference.
 func (a *Result) addPolicies(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := routeInputOf(m)
 	namespaces := []string{model.Owner.Namespace}

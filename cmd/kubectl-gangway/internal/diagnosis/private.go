@@ -27,8 +27,8 @@ import (
 // reference identifies an object that an HTTPRoute can use as a backend.
 type reference struct{ kind, namespace, name string }
 
-// addUncoveredRoutes adds a finding for each HTTPRoute that leads to a private model but bypasses the allowedClients of
-// the model's TokenPolicy.
+// addUncoveredRoutes adds a finding for each HTTPRoute that leads to a private model (a model whose TokenPolicy has
+// allowedClients) without enforcing those allowedClients.
 func (a *Result) addUncoveredRoutes(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := routeInputOf(m)
 	if model.Ref == nil {
@@ -108,7 +108,7 @@ func unlessUnreadable(what string, err error) error {
 }
 
 // pathsTo returns one path for each combination of a parent of the route and one of the named rules. A path lists the
-// levels at which policies can attach, from the Gateway to the rule, that a request passes through.
+// objects that a request passes through and that policies can attach to, from the Gateway to the rule.
 func pathsTo(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute, rules ...string) (paths [][]policies.Level, _ error) {
 	for _, ref := range r.Spec.ParentRefs {
 		parent := policies.LevelOfParent(ref, r.Namespace)

@@ -9,14 +9,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// AssumePVC makes a forecast assume that the PersistentVolumeClaim for the weights exists, because it is often applied
-// together with the model. Admission warns if it is missing.
+// AssumePVC makes a forecast (a simulated rollout) assume that the PersistentVolumeClaim for the weights exists,
+// because the claim is often applied together with the model. Admission warns if it is missing.
 func AssumePVC(o *weightsjob.Observed) {
 	o.Claim = cmp.Or(o.Claim, &corev1.PersistentVolumeClaim{})
 }
 
-// AssumeController fills in the name of the Gateway controller if it is unknown, so that a forecast can assume that
-// this controller accepts the route.
+// AssumeController fills in the name of the Gateway controller if it is unknown, so that a forecast (a simulated
+// rollout) can assume that this controller accepts the route.
 func AssumeController(in *route.Input) {
 	if in.Ref == nil || in.ControllerName != "" {
 		return

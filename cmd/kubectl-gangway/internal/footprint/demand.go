@@ -30,7 +30,8 @@ type Demand struct {
 }
 
 // Demands holds the capacity that a change needs once it is complete (AtEnd), and in the first step of its rollout,
-// while the old Pods are still running (AtFirst).
+// while the old Pods are still running (AtFirst). AtFirst is empty unless the rollout creates Pods before it has
+// deleted all the old Pods.
 type Demands struct {
 	AtEnd, AtFirst Demand
 	// WithoutSurge returns what AtFirst would be with maxSurge 0 and maxUnavailable 1. It is a function because it may
@@ -113,8 +114,8 @@ func removeSurge(spec *workloadv1alpha1.ModelServingSpec) {
 func ofForecast(f *forecast.Forecast) (d Demands) {
 	ms := f.End.ModelServing
 	key := func(name string) client.ObjectKey { return client.ObjectKey{Namespace: ms.Namespace, Name: name} }
-	// Surge Pods no longer exist at the end of the rollout, so they are represented by new Pods of the same role and
-	// type (entry or worker), which do.
+	// Surge Pods no longer exist at the end of the rollout. Each is represented by a new Pod that still exists then and
+	// has the same role and type (entry or worker).
 	kindOf := func(name string) string {
 		_, role, _, index, _ := names.ParsePod(ms.Name, name)
 		return fmt.Sprint(role, index > 0)
@@ -154,8 +155,8 @@ func ofForecast(f *forecast.Forecast) (d Demands) {
 	return d
 }
 
-// Waiting returns the existing Pods that are not scheduled yet. They must be part of a demand, because they would take
-// any capacity that was freed only for the new Pods.
+// Waiting returns the existing Pods that are not scheduled yet. A demand must include them, because they compete with
+// the new Pods for free capacity.
 func Waiting(pods []*corev1.Pod, isNew sets.Set[string]) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
 		return pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || isNew.Has(pod.Name)

@@ -202,7 +202,7 @@ func printClients(o *cli.Options, gateways []adminapi.Traffic) {
 	}
 }
 
-// printFurther prints an additional table after a blank line, unless the table has only a header.
+// printExtraTable prints an additional table after a blank line, unless the table has only a header.
 func printFurther(o *cli.Options, table cli.Table) {
 	if len(table) > 1 {
 		fmt.Fprintln(o.Out)

@@ -16,7 +16,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// usageFlags holds the flags of kubectl gangway usage.
 type usageFlags struct {
 	connection      adminclient.Connection
 	month, day, by  string

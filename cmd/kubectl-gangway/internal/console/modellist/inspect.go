@@ -49,7 +49,7 @@ type Inspection struct {
 // Pod holds the details of a Pod that Inspection.Status does not include.
 type Pod struct {
 	IP string
-	// IsEarlier is true if the Pod runs an earlier revision and a rollout has yet to replace it.
+	// IsEarlier is true if the Pod was created from an earlier revision than the one that is being rolled out.
 	IsEarlier bool
 }
 

@@ -26,7 +26,7 @@ func newObject(id modelinfo.ID) client.Object {
 	return &workloadv1alpha1.ModelServing{}
 }
 
-// Model is the summary of a model that can be derived from its own object, without reading any Pods.
+// Model summarizes a model from its own object, without reading any Pods.
 type Model struct {
 	modelstatus.Model
 	ID     modelinfo.ID

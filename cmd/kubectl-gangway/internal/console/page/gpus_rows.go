@@ -149,7 +149,6 @@ func poolBar(pool allocation.Pool, marks map[modelinfo.ID]mark) []block {
 	return arrange(append(blocks, unheldBlocks(pool.Counts)...), total)
 }
 
-// nodeRow shows the GPUs of a node.
 type nodeRow struct {
 	allocation.Node
 	// Alike is the number of additional identical nodes that this row represents.

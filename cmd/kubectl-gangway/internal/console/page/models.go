@@ -52,7 +52,8 @@ type modelsValues struct {
 	Headline string
 	Tone     modellist.Tone
 	Gaps     []string
-	// Counts holds the number of models in each tone (such as failing or ready), omitting tones without models.
+	// Counts holds the number of models in each category of state, such as failing or ready. Empty categories are
+	// omitted.
 	Counts             []count
 	Total, Namespaces  int
 	GPUs, ServingGPUs  int64

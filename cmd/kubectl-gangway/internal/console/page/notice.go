@@ -49,7 +49,7 @@ func NoSuchModel(id modelinfo.ID) View {
 	}.view("models", http.StatusNotFound)
 }
 
-// NoChat returns the chat page for the case that there are no models.
+// NoChat returns the notice that replaces the chat page when there are no models.
 func NoChat() View {
 	return notice{Title: "No models to chat with", Text: serveOne, Command: firstModel}.view("chat", http.StatusOK)
 }

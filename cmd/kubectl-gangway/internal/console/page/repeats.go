@@ -25,8 +25,7 @@ func withoutQuotes(text string, sentences []string) string {
 	return text
 }
 
-// unlessSaid returns text, or "" if text quotes, or is part of, one of the sentences in said, which the page already
-// shows.
+// unlessShown returns text, or "" if text quotes, or is part of, one of the sentences that the page already shows.
 func unlessSaid(text string, said []string) string {
 	hasText := func(sentence string) bool { return strings.Contains(sentence, text) }
 	if slices.ContainsFunc(said, hasText) || withoutQuotes(text, said) != text {

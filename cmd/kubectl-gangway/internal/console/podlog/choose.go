@@ -110,7 +110,7 @@ func containersOf(pod *corev1.Pod) (all []Container) {
 	return all
 }
 
-// containerAtWork returns the name of the init container that the Pod is waiting for or, if there is none, of the
+// activeContainer returns the name of the init container that the Pod is waiting for or, if there is none, of the
 // engine's container.
 func containerAtWork(pod *corev1.Pod) string {
 	for _, c := range pod.Spec.InitContainers {

@@ -64,8 +64,8 @@ type Square struct {
 	Count int
 }
 
-// Draw lays out the diagram for a model's components. isEarlier reports whether the named Pod runs an earlier revision
-// that a rollout has yet to replace.
+// Draw lays out the diagram for a model's components. isEarlier reports whether the named Pod was created from an
+// earlier revision than the one that is being rolled out.
 func Draw(parts []modelstatus.Part, isEarlier func(pod string) bool) Diagram {
 	var p Diagram
 	var all []Square
