@@ -17,7 +17,6 @@ func Memoize(cluster Source) Source { return &memo{Source: cluster} }
 
 type memo struct {
 	Source
-	// responses caches the response to each request.
 	responses sync.Map
 }
 

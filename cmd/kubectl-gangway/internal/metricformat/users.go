@@ -21,8 +21,8 @@ func User(name string) string {
 	return QuoteUnprintable(name)
 }
 
-// userNotes returns a note that explains usage rows without an individual user: either the row that combines a client's
-// excess users, or that no request had a user at all.
+// userNotes returns a note about usage that is not attributed to an individual user. The note either explains the row
+// that combines the users beyond a client's limit, or says that no request had a user.
 func userNotes(gateways []adminclient.GatewayUsage) []string {
 	hasUsers := false
 	for _, g := range gateways {

@@ -236,7 +236,7 @@ func (t tree) replica(g *plan.GroupState, id string, size int) Part {
 		if !p.Healthy {
 			out.State, out.Healthy = NotReady, false
 		}
-		if p.Kind == "Pod" { // A Service remains when its Pods are replaced.
+		if p.Kind == "Pod" { // Take the age and revision only from Pods, because a Service remains when its Pods are replaced.
 			out.Created, out.Revision = oldest(out.Created, p.Created), cmp.Or(out.Revision, p.Revision)
 		}
 	}

@@ -229,8 +229,8 @@ func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.
 	return err
 }
 
-// withRemovals sets each field that exists only in earlier to null in value, recursively, and returns value. kubectl
-// apply removes fields that are null.
+// withRemovals recursively adds a null field to value for each field that only the earlier map has, and returns value.
+// kubectl apply removes fields that are null.
 func withRemovals(value, earlier map[string]any) map[string]any {
 	for key := range earlier {
 		inner, isObject := value[key].(map[string]any)

@@ -71,9 +71,9 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 	}
 }
 
-// failedStartup returns a step that reports the failure if a swapped model failed to start and yielded its GPUs.
-// Otherwise it returns the zero step. Such a model is Ready, like any model that is scaled to zero, and only its
-// HTTPRoute records the failure.
+// failedStartup returns a step that reports the failure if a model that uses model swapping failed to start and yielded
+// its GPUs. Otherwise it returns the zero step. Such a model is Ready, like any model that is scaled to zero, so the
+// failure is read from its HTTPRoute.
 func (r *runner) failedStartup(ctx context.Context, ms *workloadv1alpha1.ModelServing) step {
 	if !stepOf(ms).isReady || !meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		return step{}
@@ -92,8 +92,8 @@ func (r *runner) failedStartup(ctx context.Context, ms *workloadv1alpha1.ModelSe
 
 // podCannotDownload reports whether a Pod's weights download has failed in a way that only the user can fix. The
 // model's conditions report this only for a download Job. It returns false during a rollout, because the failing Pod
-// may be one that is being replaced. It also returns false if the user may not list Pods, who then keeps waiting and
-// sees the condition's message.
+// may be one that is being replaced. It also returns false if the user may not list Pods. The command then keeps
+// waiting, and shows the condition's message.
 func (r *runner) podCannotDownload(ctx context.Context, ms *workloadv1alpha1.ModelServing) bool {
 	if meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
 		return false

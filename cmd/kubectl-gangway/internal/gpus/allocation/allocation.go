@@ -78,7 +78,7 @@ type Pool struct {
 	LargestPod *int64 `json:"largestPod"`
 	// Holders lists the workloads that use these GPUs, with the largest first.
 	Holders []Holder `json:"holders"`
-	// Nodes are sorted by name, with node-9 before node-10.
+	// Nodes are sorted by the length of their names and then alphabetically, so that node-9 comes before node-10.
 	Nodes []Node `json:"nodes"`
 }
 

@@ -41,8 +41,8 @@ func typeOfSibling(d *dra.Device, onNode []*dra.Device) Type {
 
 func productName(attribute string) string { return strings.ReplaceAll(attribute, " ", "-") }
 
-// addDevices adds the GPUs that DRA offers on a node, or that claims hold there. node is nil if the user may not read it.
-// taken is the number of these GPUs that the device plugin has allocated to Pods.
+// addDevices adds the GPUs that DRA offers on a node, or that ResourceClaims hold there, to byType. node is nil if the
+// user may not read it. taken is the number of these GPUs that the device plugin has allocated to Pods.
 func addDevices(byType map[Type][]Node, in Input, name string, node *capacity.Node, taken int64, idle map[modelinfo.ID]bool) {
 	groups, held := groupDevices(in.DRA, name, idle)
 	for _, t := range slices.SortedFunc(maps.Keys(groups), Type.compare) {

@@ -29,7 +29,7 @@ import (
 type Change struct {
 	Model   *workloadv1alpha1.ModelServing
 	Demands footprint.Demands
-	// Neighbours are the models in the same namespace.
+	// Neighbours are the models in the same namespace that are attached to a Gateway.
 	Neighbours []route.Input
 	// QuotaForSurge describes the quota that is missing for the Pods that Surge returns. It is empty if no quota is
 	// missing.

@@ -148,8 +148,8 @@ type Choices struct {
 	// allowsHost is true unless the Pods are known to be subject to a Pod Security level that forbids hostPath and
 	// hostIPC.
 	allowsHost bool
-	// sequences is the number of concurrent requests that fit into GPU memory, for a model that keeps a fixed-size
-	// state per request. It is 0 if no such limit is needed.
+	// sequences is the number of concurrent requests that fit in memory, for a model with a recurrent state per
+	// request, such as one with Mamba layers. It is 0 for other models.
 	sequences int
 	// userFlags holds the parsed EngineArgs, which are the engine flags that the user has written.
 	userFlags *engine.Server

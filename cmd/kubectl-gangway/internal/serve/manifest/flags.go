@@ -126,8 +126,9 @@ func (c *Choices) addContext() {
 	}
 }
 
-// addSequences adds the flags that limit vLLM's concurrent requests or batch size, where vLLM would otherwise exit.
-// SGLang needs no flag, because it lowers its own limit to the number of request states that fit in memory.
+// addSequences adds the flags that limit vLLM's concurrent requests or set its batch size, where vLLM would otherwise
+// exit. SGLang needs no flag, because it lowers its own limit to the number of requests whose recurrent state fits in
+// memory.
 func (c *Choices) addSequences() {
 	if !c.isVLLM() {
 		return

@@ -183,7 +183,8 @@ func (c *Choices) addDraftMethod() {
 	}
 }
 
-// stepLimit returns the argument that lets vLLM combine LoRA adapters with speculative decoding, or "" if none is needed.
+// stepLimit returns the argument that makes the speculative tokens of all running requests fit in one batch, which vLLM
+// requires with LoRA adapters. It returns "" if no argument is needed.
 func (c *Choices) stepLimit() string {
 	// Assume the smallest of vLLM's default batch sizes, because vLLM also uses it on some large GPUs, such as the
 	// A100. With any of vLLM's defaults, a batch holds 8 tokens per request.
