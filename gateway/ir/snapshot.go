@@ -230,8 +230,8 @@ type Rewrite struct {
 // WeightedBackend is a backend that receives requests in proportion to its Weight. An AIService that serves only as a
 // fallback has a Weight of 0.
 type WeightedBackend struct {
-	// Backend is the name of a Backend. It is empty if the reference is invalid. In that case, the requests that the
-	// Weight sends here fail with status 500, and the connections are closed.
+	// Backend is the name of a Backend. It is empty if the reference is invalid. In that case, this entry's portion of
+	// the requests fails with status 500, and its portion of the connections is closed.
 	Backend string `json:"backend,omitempty"`
 	Weight  uint32 `json:"weight"`
 	// RequestHeaders and ResponseHeaders apply only to this backend's requests, after the Route's header changes.

@@ -82,8 +82,8 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		load.StoreFailure, load.UsageStore = last.StoreFailure, last.UsageStore // A new connection says nothing about the state of Valkey, so keep the last known state.
 	}
 	if load.Awaited && wasConnected {
-		// A proxy Pod reconnects twice an hour, so keep its last request counts. A gap would give its slots to the
-		// other proxy Pods, and would count as a missing report for its models.
+		// A proxy Pod reconnects twice an hour, so keep its last request counts. A gap would give its portion of the
+		// servers' request slots to the other proxy Pods, and would count as a missing report for its models.
 		load.ByModel = last.ByModel.OnlyRequests()
 	}
 	text, err := json.Marshal(leaseAnnotation{r, load})

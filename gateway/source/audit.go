@@ -12,7 +12,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
-// parsedClass is a GatewayClass with its parsed parameters.
 type parsedClass struct {
 	infra.Parameters
 	object  *gatewayv1.GatewayClass

@@ -64,8 +64,8 @@ func (s *Source) usedByPolicy(key string) bool {
 	return slices.ContainsFunc(s.policyKinds, func(k *kind[client.Object]) bool { return len(k.byIndex(byReference, key)) > 0 })
 }
 
-// sameSecret reports whether two Secrets have the same data and labels. The labels matter because a Secret opts in to
-// being used with a label.
+// sameSecret reports whether two Secrets have the same data and labels. The labels matter because some policies may use
+// a Secret only if it has a certain label.
 func sameSecret(a, b *corev1.Secret) bool {
 	return equality.Semantic.DeepEqual(a.Data, b.Data) && maps.Equal(a.Labels, b.Labels)
 }

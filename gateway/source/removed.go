@@ -25,8 +25,8 @@ type wholeGateway struct {
 }
 
 // addFrontendValidations records which listeners set tls.frontendValidation, a field that the Gateway's Go type lacks.
-// It reads each of this controller's Gateways that has certificates in unstructured form, once for each pointer that
-// the informer returns.
+// To see that field, it reads a Gateway from the API server in unstructured form. It does so only for this controller's
+// Gateways with certificates, and once for each pointer that the informer returns.
 func (s *Source) addFrontendValidations(ctx context.Context, r *translate.Resources) error {
 	cached, current := r.Gateways, sets.New(r.Gateways...)
 	maps.DeleteFunc(s.wholeGateways, func(g *gatewayv1.Gateway, _ wholeGateway) bool { return !current.Has(g) })

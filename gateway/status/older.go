@@ -31,8 +31,8 @@ type newField struct {
 
 func (f *newField) isLacking(r *discovery.Report) bool { return !proxyfeature.Has(&r.Load, f.feature) }
 
-// newFieldOf returns the first field that a policy, or a model's route, uses and that older proxy Pods do not support.
-// It returns nil if there is no such field.
+// newFieldOf returns the most recently introduced newField that a policy, or a model's route, uses. It returns nil if
+// the object does not use any field that older proxy Pods lack.
 func newFieldOf(o client.Object) *newField {
 	if p, ok := o.(*gangwayv1alpha1.BackendLBPolicy); ok && p.Spec.KeepAlive != nil {
 		return &newField{proxyfeature.KeepAlive, "spec.keepAlive has no effect"}

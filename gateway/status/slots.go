@@ -18,8 +18,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// slotsInterval is how often the Slots condition is recomputed from the caches. The condition depends on Pods and
-// Leases, which change too often to trigger a reconcile each time.
+// slotsInterval is how often a BackendLBPolicy's Slots condition, which reports how many concurrent requests a server
+// can run, is recomputed from the caches. The condition depends on Pods and Leases, which change too often to trigger a
+// reconcile each time.
 const slotsInterval = 5 * time.Second
 
 // addSlots adds the Slots condition to the accepted status entries of a BackendLBPolicy whose queue takes its slot

@@ -20,8 +20,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 )
 
-// These prefixes of xDS client features are followed by the values of an Envoy Pod's trustedHops and trustedRanges
-// parameters. As with gangway-proxy's flags, a change takes effect with new Pods.
+// These are prefixes of xDS client features. Each is followed by the value of an Envoy Pod's trustedHops or
+// trustedRanges parameter. As with gangway-proxy's flags, a change takes effect with new Pods.
 const (
 	trustedHopsFeature   = "dev.gangway.trusted-hops="
 	trustedRangesFeature = "dev.gangway.trusted-ranges="

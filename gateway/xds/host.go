@@ -15,7 +15,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// host is an ir.Host, together with the name of its route table.
 type host struct {
 	table string
 	ir.Host

@@ -106,5 +106,4 @@ func newResource(name string, body *anypb.Any) *discoveryv3.Resource {
 	return &discoveryv3.Resource{Name: name, Version: version(hash[:]), Resource: body}
 }
 
-// version returns a version string that consists of the first eight bytes of a hash, in hexadecimal.
 func version(hash []byte) string { return fmt.Sprintf("%x", hash[:8]) }

@@ -40,8 +40,9 @@ type parentRequest struct {
 	gateway types.NamespacedName
 	// envoy is true if the Gateway runs Envoy and the route uses a feature that behaves differently on Envoy.
 	envoy bool
-	// A request has either bindings or a rejection. isRejectedEarly is true if the request is rejected regardless of
-	// the route's rules, so that the status does not report on the rules.
+	// A request has either bindings or a rejection. isRejectedEarly is true if the route is rejected as a whole, for
+	// example because it is too large. The status then has only the Accepted condition, and does not report on the
+	// route's rules.
 	bindings        []ListenerBinding
 	rejection       report.Problem
 	isRejectedEarly bool

@@ -94,7 +94,7 @@ type lookupResult struct {
 	problem report.Problem
 }
 
-// New adds the step that resolves backends to the translator.
+// New adds the translation step that resolves backend references.
 func New(c *objectindex.Cluster) *Backends {
 	b := &Backends{cluster: c, tlsPolicies: memo.Count(c.Policies, portsWithTLS)}
 	b.find = memo.Func(c.Graph, func(wanted ID) lookupResult {

@@ -47,7 +47,7 @@ type Finder struct {
 	Sizes func(backends.ModelPort) *Sizes
 }
 
-// New adds the step that finds the servers of backends to the translator.
+// New adds the translation step that finds each backend's servers.
 func New(c *objectindex.Cluster, all *backends.Backends) *Finder {
 	servedRevisionsOf := memo.Func(c.Graph, func(of backends.ModelPort) modelbackends.ServedRevisions { return servedRevisions(c, of) })
 	ranksAt := memo.Func(c.Graph, func(of backends.ModelPort) ranks { return ranksOf(c, of, servedRevisionsOf(of)) })

@@ -33,7 +33,6 @@ func checked(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.Serv
 	return &balancing.Checked{Servers: onePerAddress(all)}
 }
 
-// podServer is a server together with the Pod that runs it.
 type podServer struct {
 	balancing.Server
 	pod *corev1.Pod

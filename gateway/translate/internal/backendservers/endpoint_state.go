@@ -27,8 +27,9 @@ type endpointState struct {
 	lostWorkers *balancing.LostWorkers
 	// ending contains the addresses of the servers that are about to stop.
 	ending []string
-	// standby lists the servers that no Service selects because they are on standby. They remain as draining servers, so that their
-	// stored responses can be reached, and so that they serve if the replacement fails while the manager is down.
+	// standby lists the servers that no Service selects because they are on standby: they still work, but their node is
+	// being terminated and a replacement serves. They remain as draining servers, so that their stored responses can be
+	// reached, and so that they serve if the replacement fails while the manager is down.
 	standby []ir.Endpoint
 }
 
@@ -62,8 +63,8 @@ func endpointStateOf(c *objectindex.Cluster, of backends.ModelPort, l modelbacke
 	return s
 }
 
-// standbyServers returns the servers of a model's standby Pods. It omits prefill servers, which are not among a
-// backend's addresses.
+// standbyServers returns the servers of a model's standby Pods, which still work but were taken out of service because
+// their node is being terminated. It omits prefill servers, which are not among a backend's addresses.
 func standbyServers(c *objectindex.Cluster, of backends.ModelPort, l modelbackends.ServedRevisions, r ranks) (all []ir.Endpoint) {
 	pods := c.PodsOfModel(of.Model)
 	if !slices.ContainsFunc(pods, modelbackends.IsStandby) {

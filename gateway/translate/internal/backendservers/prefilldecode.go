@@ -59,7 +59,8 @@ func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *bala
 	return result
 }
 
-// isLastResort reports whether a Pod is terminating or on standby. Such a Pod might still work, but can stop at any moment.
+// isLastResort reports whether a Pod is terminating, or is on standby because its node is being terminated. Such a Pod
+// might still work, but can stop at any moment.
 func isLastResort(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp != nil || modelbackends.IsStandby(pod)
 }

@@ -15,8 +15,8 @@ import (
 // Sizes contains the capacity of a model's servers, as the engine flags in their Pods specify it.
 type Sizes struct {
 	ByAddress map[string]demand.Size
-	// Mean is the mean number of slots per server, excluding prefill servers, which do not have slots. It is 0 if no
-	// server specifies its capacity.
+	// Mean is the mean number of slots (concurrent requests) per server, excluding prefill servers, which do not have
+	// slots. It is 0 if no server specifies its capacity.
 	Mean int
 }
 

@@ -16,7 +16,7 @@ import (
 )
 
 // clients checks each policy's client names and keys against the higher-level policies. The names in a policy that
-// authenticates its own clients do not depend on any route, so the policy's kind checks those instead.
+// authenticates its own clients do not depend on any route, so package token checks those names instead.
 type clients struct {
 	// chains lists the policy chains that each policy belongs to. Routes that fail closed are omitted, because the
 	// policy with the keys may be missing from their chain.

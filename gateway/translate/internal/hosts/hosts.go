@@ -31,7 +31,6 @@ type Hosts struct {
 	findings *memo.Table[objectindex.Ref, []finding]
 }
 
-// hostName identifies a host by its route table and domain.
 type hostName struct {
 	table, domain string
 }
@@ -76,7 +75,7 @@ func compareFindings(a, b finding) int {
 		cmp.Compare(a.listener, b.listener), cmp.Compare(a.domain, b.domain))
 }
 
-// New adds the step that orders the routes of each hostname to the translator.
+// New adds the translation step that orders each hostname's routes.
 func New(c *objectindex.Cluster, gateways *listeners.Gateways, attachments *attachment.Attachments, policies *targets.Policies) *Hosts {
 	served := memo.Each(attachments.Routes, func(_ objectindex.Ref, a *attachment.Attachment) *[]placement { return new(serve(a, policies)) })
 	entries := memo.Merge(c.Graph, compareEntries, memo.From(gateways.All, entriesOfListeners), memo.From(served, entriesOfRoute))

@@ -42,7 +42,8 @@ func byPrecedence(entries []entry) []entry {
 // regular expressions. They come before prefixes, because they would never apply after the prefix /.
 var pathKinds = []ir.MatchKind{ir.Exact, ir.Regex, ir.Prefix}
 
-// comparePrecedence orders two rules by the precedence that the Gateway API specifies.
+// comparePrecedence orders two rules by the precedence that the Gateway API specifies. hasModels is true if the host
+// has rules for named models, which lowers the rank of the host's default model; see pathRank.
 func comparePrecedence(a, b entry, hasModels bool) int {
 	byMatch := cmp.Or(
 		cmp.Compare(b.ServiceLength, a.ServiceLength),

@@ -72,8 +72,9 @@ func (e entry) losesOnNarrowerHost(model entry, known *comparisons) bool {
 	return isRelated && e.isMeantFor(model) && e.competesWith(model, known)
 }
 
-// isMeantFor reports whether e is intended for a model's requests. That is the case if e matches the model's name, or
-// if e matches no exact name and routes to the model as more than a plain default for other names.
+// isMeantFor reports whether the user-written rule e is intended for a model's requests. That is the case if e matches
+// the model's name exactly. A rule without an exact name is intended for them if it routes to the model and does more
+// than make the model a default: it has further backends, a mirror, or a header or query match.
 func (e entry) isMeantFor(model entry) bool {
 	if name := e.exactName(); name != "" {
 		return name == model.exactName()

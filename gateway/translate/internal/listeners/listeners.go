@@ -50,8 +50,8 @@ type Parent struct {
 	objectindex.Ref
 	Gateway    types.NamespacedName
 	Generation int64
-	// Listeners contains all listeners in the spec, including those that are not accepted. It is empty for a rejected
-	// ListenerSet.
+	// Listeners contains all listeners in the spec, including those that are not accepted. It is empty for a
+	// ListenerSet if the Gateway does not allow the ListenerSet, or if none of the Gateway's own listeners is accepted.
 	Listeners  []*Listener
 	conditions []metav1.Condition
 }

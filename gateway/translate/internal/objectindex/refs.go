@@ -60,8 +60,9 @@ func CompareNames(a, b types.NamespacedName) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
-// Granted reports whether from, a Gateway API object or a TokenPolicy, may refer to the object to in the given API
-// group. References within a namespace are always allowed, and other references need a ReferenceGrant.
+// Granted reports whether a reference from one object to another is allowed. from is a Gateway API object or a
+// TokenPolicy, and group is the API group of the referenced object. References within a namespace are always allowed,
+// and other references need a ReferenceGrant.
 func (c *Cluster) Granted(from Ref, group string, to Ref) bool {
 	if from.Namespace == to.Namespace {
 		return true

@@ -23,7 +23,8 @@ const ModelHeader = "x-gateway-model-name"
 var AllPaths = ir.Value{Kind: ir.Prefix, Value: "/"}
 
 // addRouteRules attaches routerules.Rules to each rule of an HTTPRoute. They tell the proxy which operator paths
-// clients may reach on model servers, and how to handle transfer parameters, aliases, traffic weights and the fallback.
+// (endpoints that control or inspect an engine) clients may reach, whether to remove the request fields that make an
+// engine connect to another engine, and how to handle aliases, traffic weights and the fallback.
 func (r *reader) addRouteRules() {
 	if r.route.Kind != objectindex.HTTPRoute {
 		return
@@ -60,8 +61,8 @@ func (r *reader) addRouteRules() {
 	}
 }
 
-// annotated reports whether an annotation of the route has the value on, ignoring case. A value that is neither on nor
-// off is reported in the route's status.
+// annotated reports whether an annotation of the route equals the argument on, ignoring case. If the annotation is set
+// and equals neither argument, the route's status reports it.
 func (r *reader) annotated(key, on, off string) bool {
 	value := cmp.Or(r.object.GetAnnotations()[key], off)
 	if !strings.EqualFold(value, on) && !strings.EqualFold(value, off) {

@@ -87,9 +87,8 @@ func (o origin) compare(b origin) int {
 // effect describes how a policy affects one target on one Gateway.
 type effect struct {
 	origin
-	gateway types.NamespacedName
-	on      target
-	// filters process the target's requests.
+	gateway   types.NamespacedName
+	on        target
 	filters   []ir.FilterRef
 	onBackend policy.BackendChange
 	// failure explains why all of the target's requests get status 503. It is empty if the policy can be enforced.
@@ -128,7 +127,7 @@ type kindOnTarget struct {
 	on   target
 }
 
-// New adds the step that decides where policies apply to the translator.
+// New adds the translation step that decides where policies apply.
 func New(in Input) *Policies {
 	j := &analyzer{Input: in}
 	j.contenders = memo.Group(in.Cluster.Policies, policies.CompareAge, func(name objectindex.Ref, o metav1.Object, put func(kindOnTarget, metav1.Object)) {

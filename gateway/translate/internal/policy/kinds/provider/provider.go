@@ -69,7 +69,8 @@ func unresolved(reason, message string) policy.Result {
 }
 
 // endpointOf parses and validates a provider's URL. If the URL is invalid, it returns the rule that the URL violates.
-// It checks only literal IP addresses, because only the proxy Pods can check what a hostname resolves to.
+// It applies the address restrictions only to a literal IP address, because only the proxy Pods can check what a
+// hostname resolves to.
 func endpointOf(c *objectindex.Cluster, text string, gateway types.NamespacedName) (endpoint *url.URL, rule string) {
 	u, err := url.Parse(text)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || strings.Contains(text, " ") {
