@@ -68,9 +68,9 @@ func IsFinal(req *request.Request, byFilters http.Header) bool {
 	return byFilters != nil && (!req.Model.SelectsRoute || cors.AllowsCredentials(byFilters))
 }
 
-// allowedByAny returns the most permissive CORS headers for a preflight among the host's filters and engines. It
-// returns nil if none of them allows the preflight, or if only a single engine decides, in which case the preflight can
-// be forwarded to that engine.
+// allowedByAny returns the most permissive CORS headers for a preflight among the host's filters and engines, or nil if
+// none of them allows the preflight. It also returns nil if only a single engine decides and the path is not the model
+// list, because the preflight can then be forwarded to that engine.
 func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
 	// The proxy serves the model list even if the models' routes do not match its path.
 	isForList := modelrouting.InList(req.Path())

@@ -98,7 +98,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	case routing.IsPreflight(r):
 		return rt.preflight(req, routes, r)
 	case req.Route != nil && selected && len(modelsForUsage(req, routes, r)) > 0:
-		return rt.usage(req, r) // The usage path belongs to another application, unless the query names a model, as it does here.
+		return rt.usage(req, r) // The query names a model here, so the proxy serves the usage path, even if the path otherwise belongs to another application.
 	case req.Route != nil:
 		return rt.handlers.Handle(req, r)
 	case err == nil:

@@ -218,8 +218,9 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 }
 
 // continues reports whether a prompt without a session name looks like the next turn of a conversation, on a server
-// that has cached the given number of its checkpoints. Such a prompt extends a cached start that is its own, unlike a
-// repeated prompt or a prompt that only shares a common prefix.
+// that has cached the given number of its checkpoints. Such a prompt adds text to a cached prefix that other
+// conversations do not share. A repeated prompt adds nothing, and a prompt whose cached prefix is common to many
+// requests does not count either.
 func (p *Prompt) continues(checkpoints int, placement Placement) bool {
 	cached := p.size - p.toCompute(checkpoints)
 	// A short turn ends before the next checkpoint, so the checkpoints alone cannot distinguish it from a repeated

@@ -64,7 +64,7 @@ func (m *modelRoute) handle(req *request.Request, attempt *request.Attempt, r *h
 	if !first.backendFailed() && !first.isTooLong {
 		return first.unpack()
 	}
-	return m.afterFailure(req, r.WithContext(req.Context), first).unpack() // Use the request's original context, because this route's timeout keeps running.
+	return m.afterFailure(req, r.WithContext(req.Context), first).unpack() // Unlike r's context, req.Context includes this route's timeout, which keeps running while other models are tried.
 }
 
 // restartAsFallback passes a rerouted request through the chain of its new route, as if the client had asked for the

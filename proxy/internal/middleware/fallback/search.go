@@ -44,7 +44,7 @@ func (m *modelRoute) afterFailure(req *request.Request, r *http.Request, first r
 		s.tryFallback()
 	}
 	// Next, try a model of the alias that is scaled to zero, or that is down and has a fallback. That model would have
-	// received the request if this model had not joined the alias.
+	// received the request if the failed model had not joined the alias.
 	if s.shouldContinue() {
 		s.tryPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
 	}

@@ -53,8 +53,8 @@ func (mw *Middleware) wrap(t middleware.Target, next middleware.Handler) middlew
 		send := func() {
 			for i := range mirrors {
 				m := &mirrors[i]
-				// Check the path for the mirror too. It can be open for the route's own backend, which may not be an
-				// engine.
+				// A path can be open for the route's own backend, which need not be an engine, and still be closed for
+				// a mirror that is an engine.
 				isClosed := t.Config.IsEngine(m.Cluster) && rules.Refusal(r.Method, r.URL.EscapedPath()) != ""
 				if !isClosed && t.Config.Clusters[m.Cluster] != nil && m.Applies() {
 					mw.start(req, &operation, m, r)

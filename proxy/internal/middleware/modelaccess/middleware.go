@@ -130,7 +130,7 @@ func (rt *route) check(req *request.Request, client account.Accounts, r *http.Re
 	case ofRoute != "" && (name == "" || name == ofRoute), name == "" && asksForList(req, r):
 		return nil
 	case !rt.hasModel && !req.Attempt.GRPC:
-		return nil // The models of such a backend are unknown, so only the name in the request can be checked.
+		return nil // The backend is neither an engine nor an AIService, so its models are unknown, and only the name in the request can be checked.
 	case name != "":
 		return rt.hasAny(req, []string{name}, modelchoice.UnknownModel(name))
 	}

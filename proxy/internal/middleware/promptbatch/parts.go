@@ -40,8 +40,8 @@ type parts struct {
 	started bool
 	// isBackingOff is true if no further part may be sent until a running part has ended.
 	isBackingOff bool
-	// missedFallback is true if the list can no longer move to a fallback because its response has begun. It is copied
-	// to request.Request.MissedFallback for each remaining part.
+	// missedFallback is true if the list had a fallback or another alternative backend, but can no longer move there
+	// because its response has begun. It is copied to request.Request.MissedFallback for each remaining part.
 	missedFallback bool
 }
 
@@ -144,7 +144,7 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 		// because the list does nothing but wait in the meantime.
 		req.Usage.Limits = all.req.Usage.Limits
 	}
-	req.Body.CloseOnRelease(l.content.Clone()) // A waiting part is accounted with the memory of its whole list.
+	req.Body.CloseOnRelease(l.content.Clone()) // While a part waits, the memory of its whole list is attributed to it.
 	// Other requests have freed their body by the time their response begins. A list still holds its body, so it must
 	// remain evictable.
 	req.Body.Budget.Reservation().SetState(fairshare.Busy)

@@ -109,7 +109,6 @@ type readCloser struct {
 	io.Closer
 }
 
-// errorReader is a reader that always returns err.
 type errorReader struct{ err error }
 
 func (r errorReader) Read([]byte) (int, error) { return 0, r.err }

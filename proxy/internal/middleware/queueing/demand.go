@@ -11,8 +11,8 @@ import (
 // noteDemand reports the outcome of a request's wait in the queue to the autoscaler, so that requests that never got a
 // slot still count as demand. err is the result of the wait.
 func noteDemand(req *request.Request, attempt *request.Attempt, r *http.Request, err error) {
-	// A buffered request has already counted as running, and a running request does not add demand when its client
-	// disconnects.
+	// A request that waited only so that other prompts could go first has already counted as running, and a running
+	// request does not add demand when its client disconnects.
 	if !attempt.RunsModel() || attempt.Ticket.Buffered() {
 		return
 	}

@@ -1,6 +1,6 @@
 // Package readprompt is the middleware that extracts what an attempt needs from the request body: the prompt, for
-// prefix-aware load balancing and billing, and the requested response mode (such as streaming), for timeouts and server
-// health checks.
+// prefix-aware load balancing and billing, and the requested response mode (such as streaming), for timeouts and for
+// detecting servers that have stopped responding.
 package readprompt
 
 import (
