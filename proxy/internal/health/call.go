@@ -159,8 +159,8 @@ func IsServerError(r *http.Response) bool {
 	return r.StatusCode >= http.StatusInternalServerError && r.StatusCode != http.StatusNotImplemented
 }
 
-// Succeeded records that the whole response has arrived. It resets the server's failure counts, unless the server is
-// still ejected or the response does not prove a recovery.
+// Succeeded records that the whole response has arrived. It resets the server's consecutive failures and its ejection
+// count, unless the server is still ejected or the response does not prove a recovery.
 func (c *Call) Succeeded() {
 	s := c.server
 	s.group.mu.Lock()

@@ -134,7 +134,7 @@ func (s *Server) HasCrashedSince(since time.Time) bool {
 	return !s.port.lastDown.Before(since)
 }
 
-// askHealth checks whether the engine at the port is alive. It implements requestquarantine.Failure.Ask.
+// askHealth checks whether the engine at the port is alive, for example for requestquarantine.Failure.Ask.
 func (p *port) askHealth() requestquarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), livenessTimeout)
 	defer cancel()

@@ -21,9 +21,9 @@
 // if the engine sent no output.
 //
 // Bad requests can cause Failing and Silent. So these modes eject only one data-parallel rank, and at most
-// outliers.MaxPercent of the servers. An ejection for the other two modes covers the whole Pod. For the same reason, a
-// model server's failure before any output is unattributed at first. It counts against the server once another server
-// has served the same request.
+// outliers.MaxPercent of the servers. An ejection for the other two modes covers the whole Pod. Because the request can
+// be to blame, a model server's failure before any output is unattributed at first. It counts against the server once
+// another server has served the same request.
 //
 // An avoided server still gets requests if no better server is left. Package balancer decides that. But if all of a
 // model's servers are unhealthy, the model is down for every request that another model can serve (outage.go).

@@ -148,7 +148,8 @@ func (c *Call) GivenUp() {
 }
 
 // noteAbandoned records that a client gave up after waiting without output, and reports whether the server appears to
-// be frozen. Waits that are no longer than usual are ignored.
+// be frozen. It ignores a wait that does not exceed the mean for its kind, or twice the mean gap between the call's own
+// outputs.
 func (c *Call) noteAbandoned(waited time.Duration) bool {
 	s := c.server
 	s.group.mu.Lock()

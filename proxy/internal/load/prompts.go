@@ -107,7 +107,7 @@ func (q *promptQueue) index(id uint64) int {
 	return slices.IndexFunc(q.waiting, func(p Prompt) bool { return p.ID == id })
 }
 
-// remove removes the prompt with the given id, if it is still in the queue.
+// remove does nothing if the prompt has already left the queue.
 func (q *promptQueue) remove(id uint64, now time.Time) {
 	i := q.index(id)
 	if i < 0 {

@@ -18,7 +18,7 @@ import (
 // whenever the proxy connects.
 const quietFailures = 15
 
-// State lets the parts of the proxy that are unrelated to load, Valkey and the audit log, send their state along with
+// State lets two parts of the proxy that are unrelated to load (Valkey and the audit log) send their state along with
 // the load reports.
 type State struct {
 	// Add adds that state to an outgoing message. Delivered is called after the control plane has responded to the

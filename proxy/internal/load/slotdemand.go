@@ -108,8 +108,8 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 }
 
 // limitClaim caps a slot claim to hide the fluctuations of a long backlog, which do not change how slots are divided.
-// The cap is twice the backend's slots plus the stuck slots, because another proxy Pod may use servers that this Pod
-// has ejected.
+// The cap is twice the backend's slots, because another proxy Pod may use servers that this Pod has ejected. stuck, the
+// slots occupied on stalled or removed servers (see stuckClaims), is added to the cap.
 func (b *Backend) limitClaim(slots float64, stuck int) float64 {
 	if b.capacity == nil || b.capacity.Slots() == 0 {
 		return slots
@@ -157,9 +157,9 @@ func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 	return claims
 }
 
-// isGrantedAnyway reports whether the slots belong to a priority that floods the backend, and fit within this proxy
-// Pod's equal part of a server. Claiming them separately would only shift the slots of all proxy Pods, and move
-// conversations away from their caches.
+// isGrantedAnyway reports whether the slots belong to a priority that floods the backend (its requests want at least
+// twice the backend's slots), and fit within this proxy Pod's equal part of a server. Claiming them separately would
+// only shift the slots of all proxy Pods, and move conversations away from their caches.
 func (b *Backend) isGrantedAnyway(held Slots) bool {
 	isFlood := b.slotDemandOf(held.Priority).slots.value >= 2*b.capacity.Slots()
 	return isFlood && held.Count*len(b.advice.Load().SlotClaims) <= b.capacity.PerServer

@@ -236,7 +236,7 @@ func (w *Work) NoteOutput() {
 	p := w.unread.Swap(nil)
 	for p != nil && p.at != nil {
 		window := &p.at.window
-		if window.begun == 0 { // If begun is above 0, a metrics reading has already counted this prompt as started.
+		if window.begun == 0 { // If begun is above 0, a metrics reading has already counted the oldest prompt as started.
 			window.begunSize += window.prompts[0].size
 		}
 		window.prompts[0].leave()

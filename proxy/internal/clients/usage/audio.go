@@ -16,7 +16,7 @@ const (
 	// usualByteRate is the assumed number of bytes per second of audio. It corresponds to an MP3 file at 128 kbit/s.
 	usualByteRate = 16_000
 	// minByteRate and maxByteRate bound the byte rate of a WAV file, from telephone to studio quality. The client
-	// writes the file's header, so other rates are not trusted.
+	// writes the file's header, so a rate outside this range is replaced by the nearest bound.
 	minByteRate, maxByteRate = 8_000, 288_000
 )
 

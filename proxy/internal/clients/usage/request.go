@@ -111,8 +111,8 @@ func promptSize(p *payload.Request, batch payload.Field, prompt gjson.Result) in
 }
 
 // Likely returns the number of tokens to reserve for the request. output is the reservation for each choice, unless the
-// request sets a lower limit. A higher limit is ignored, except for background requests, because agents allow far
-// longer responses than they get and would lock themselves out.
+// request sets a lower limit. A higher limit is ignored, because agents allow far longer responses than they get and
+// would lock themselves out. For a background request, backgroundOutput replaces output.
 func (e Estimate) Likely(output int64) int64 {
 	if e.background {
 		output = e.backgroundOutput()

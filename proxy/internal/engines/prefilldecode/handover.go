@@ -260,7 +260,7 @@ func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, 
 		servers.GiveUp(client, balancing.Decode)
 		grace := nonStreamGrace - time.Since(start)
 		switch {
-		case tracked.IsPartOfFailedList(): // This part of a failed prompt list may be about to crash this engine too, which is worse than stranded blocks.
+		case tracked.IsPartOfFailedList(): // The request is one part of a prompt list that has already failed. It may be about to crash this engine too, which is worse than stranded blocks.
 			grace = 0
 		case streams:
 			grace = streamGrace

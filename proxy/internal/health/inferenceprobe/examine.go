@@ -10,7 +10,7 @@ type Activity int
 
 const (
 	// Unknown means that the engine did not return a token, and either lacks usable counters or rejected the check. It
-	// may be full, or be processing a long prompt.
+	// may be full, or be processing a long prompt. A canceled examination also gives Unknown.
 	Unknown Activity = iota
 	// Responds means that the engine returned a token.
 	Responds
