@@ -215,8 +215,8 @@ func Operations() (all []Operation) {
 //
 // The end of the path identifies the operation, because servers can have their own path prefix. A match is certain only
 // at the root or after a version such as /v1: /v1/threads/ID/messages is not a chat. After any other prefix, the
-// operation is therefore treated as neither repeatable nor free. The method is ignored for these names, because SGLang
-// also generates on PUT.
+// request is therefore not repeatable, and is assumed to cost tokens. The method is ignored for known operation names,
+// because SGLang also generates on PUT.
 func Of(method, path string) Operation {
 	path = strings.TrimRight(decodePath(path), "/")
 	o, prefix := longestName(path)

@@ -14,7 +14,7 @@ import (
 
 // EngineEnded reports whether the failure shows that the engine has crashed while its API server is still running.
 func (f *Failure) EngineEnded() bool {
-	// vLLM 0.10 sends the first message with the code 400, so its status is not checked.
+	// vLLM 0.10 sends the EngineCore message with the code 400, so the status is not checked for that message.
 	return strings.HasPrefix(f.Message, "EngineCore encountered an issue") ||
 		!f.ByClient() && f.Message == "The server had an error while processing your request."
 }

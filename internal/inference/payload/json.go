@@ -13,8 +13,8 @@ const (
 	longestKey = 160
 	// maxElements is the maximum number of offsets that Request.Elements returns.
 	maxElements = 64
-	// Two quotes within denseQuotes bytes suggest that the next denseRun bytes contain many more, so the scanner reads
-	// those eight bytes at a time.
+	// Two quotes within denseQuotes bytes suggest that the next denseRun bytes contain many more quotes, so the scanner
+	// reads that run eight bytes at a time.
 	denseQuotes, denseRun = 8, 512
 )
 

@@ -56,7 +56,7 @@ const (
 	atID
 )
 
-// of returns the context of the named field of an object whose context is p. name must be unquoted and unescaped.
+// of returns the context of the named field of an object whose context is c. name must be unquoted and unescaped.
 func (c valueContext) of(name []byte) valueContext {
 	switch c {
 	case inRequest:

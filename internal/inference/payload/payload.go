@@ -144,8 +144,8 @@ type Request struct {
 	// Model is the value of the model field, or empty if the field is absent or not a string. It is kept longer than
 	// Data, so a name longer than MaxModel is truncated.
 	Model string
-	// Ambiguous is the name of a field that occurs twice or with different capitalization, if there is one. The last
-	// lowercase occurrence is used, as in most servers.
+	// Ambiguous is the name of a field that occurs twice or with different capitalization, if there is one. Fields for
+	// which Field.generic is true do not count. The last lowercase occurrence is used, as in most servers.
 	Ambiguous string
 	// ReferencesMedia is true if the server has to fetch an image, audio or video from a URL or from its cache.
 	ReferencesMedia bool
@@ -162,7 +162,7 @@ type Request struct {
 	whiteSpace int
 }
 
-// array records the offsets at which the first objects of an array-valued field end.
+// array records the offsets at which the objects of an array-valued field end, for up to maxElements objects.
 type array struct {
 	field Field
 	ends  []int
@@ -219,7 +219,6 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 	return nil
 }
 
-// setField stores the Span and the Elements of a field.
 func (r *Request) setField(m Field, value Span, elements []int) {
 	r.spans[m] = value
 	if r.Elements(m) != nil {
@@ -255,8 +254,8 @@ func Inner(object gjson.Result, name string) (value gjson.Result) {
 	return value
 }
 
-// Elements returns the offsets in Raw at which the first objects of an array field end, for example the messages of a
-// chat.
+// Elements returns the offsets in Raw at which the objects of an array field end, for example the messages of a chat.
+// Only the first maxElements objects are recorded.
 func (r *Request) Elements(m Field) []int {
 	for _, a := range r.arrays {
 		if a.field == m {

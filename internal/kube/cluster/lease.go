@@ -27,7 +27,7 @@ var ErrLeaseExpired = errors.New("this replica's Lease has expired, so another r
 type leaseGuard struct {
 	next     http.RoundTripper
 	clock    clock.PassiveClock
-	lease    string // the name of the Lease
+	lease    string
 	duration time.Duration
 	renewed  *atomic.Int64 // when the last successful renewal was sent, in Unix nanoseconds, or 0 if this replica has never been the leader
 }

@@ -19,7 +19,7 @@ import (
 type Policy struct {
 	// Roles are the names of the roles whose rollouts are coordinated.
 	Roles []string
-	// MaxSkew is a percentage from 1 to 100.
+	// MaxSkew is how far a role's rollout can be ahead of the slowest role, as a percentage from 1 to 100.
 	MaxSkew int
 	// DependsOn maps each role to the roles that it calls.
 	DependsOn map[string][]string

@@ -20,8 +20,8 @@ func Server(c corev1.Container) *engine.Server {
 	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{c}}}, 0, engine.RoleContext{})
 }
 
-// GetsCachedTokens reports whether Gangway can add the flag engine.VLLMCachedTokens. That requires a vLLM image that
-// accepts the flag, and that the user has neither set the flag nor passed a config file.
+// GetsCachedTokens reports whether Gangway can add the flag engine.VLLMCachedTokens. The image and the command must be
+// known to accept the flag, and the user must not have set the flag or passed a config file.
 func GetsCachedTokens(s *v1alpha1.VLLMServiceSpec) bool {
 	written := Server(corev1.Container{Command: s.Command, Args: s.ExtraArgs})
 	return engine.TakesVLLMCachedTokens(s.Image, s.Command) && !written.HasSetting(engine.VLLMCachedTokens) && !written.HasConfigFile()

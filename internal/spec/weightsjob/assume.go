@@ -9,7 +9,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// UnknownCommit is a placeholder for a download's commit in a forecast, which does not contact the Hugging Face Hub.
+// UnknownCommit is a placeholder for a download's commit in a forecast (a preview of what a change will do), which does
+// not contact the Hugging Face Hub.
 const UnknownCommit = "0000000000000000000000000000000000000000"
 
 // AssumeComplete returns status.weights as it will be after the download, so that a forecast can show what happens

@@ -23,7 +23,8 @@ func (o *Observed) NodeJobs() []Observed {
 	return o.PerNode.Jobs
 }
 
-// Nodes returns the cluster's nodes. They are set only while a Job is due for which a node has to be chosen.
+// Nodes returns the cluster's nodes. They are read only when a download Job is about to be created and a node has to be
+// chosen for it.
 func (o *Observed) Nodes() []Node {
 	if o.PerNode == nil {
 		return nil
