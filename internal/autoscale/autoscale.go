@@ -66,8 +66,8 @@ func (p Policy) fewerWouldDo(d Decision) bool {
 type Observation struct {
 	Time time.Time
 	demand.Requests
-	// OnlyFor counts, for each Side of a rollout, the requests within Demand that use a model name which only that Side
-	// serves.
+	// OnlyFor counts, for each Side of a rollout (the old or the new replicas), the requests within Demand that use a
+	// model name which only that Side serves.
 	OnlyFor [Sides]int
 	// Complete is true if all proxy Pods have reported their requests.
 	Complete bool
@@ -90,8 +90,8 @@ type Decision struct {
 	AboveMax bool
 	// Falling is true if the load needs clearly fewer replicas than Replicas.
 	Falling bool
-	// Starved is true for a Side of a rollout if its requests need more replicas, but the next replica would belong to
-	// the other Side.
+	// Starved is true for a Side of a rollout (the old or the new replicas) if its requests need more replicas, but the
+	// next replica would belong to the other Side.
 	Starved [Sides]bool
 	// KeptFor is true for a Side of a rollout if the total load needs clearly fewer replicas, but the requests that
 	// only this Side can serve prevent a scale-down.

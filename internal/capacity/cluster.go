@@ -29,7 +29,8 @@ type Cluster struct {
 	// devices of such a driver in their status.
 	fromClaims map[corev1.ResourceName]bool
 
-	// released contains the Pods and placeholders whose DRA devices Without has freed.
+	// released contains the Pods, including the fake Pods that represent ResourceClaims, whose DRA devices Without has
+	// freed.
 	released sets.Set[*corev1.Pod]
 	// assumed lists, for each node, the free DRA devices that pending Pods are assumed to take.
 	assumed map[string][]*dra.Device

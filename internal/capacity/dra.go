@@ -214,8 +214,8 @@ func (d *DRA) heldOn(holder *corev1.Pod, node string) []*dra.Device {
 	return slices.DeleteFunc(slices.Clone(d.held[holder]), func(device *dra.Device) bool { return device.Node != node })
 }
 
-// Holding lists the DRA devices that a Pod, or the placeholder of a ResourceClaim, holds on one node. Holders that
-// share a claim have the same devices.
+// Holding lists the DRA devices that a holder has on one node. The holder is a Pod, or a fake Pod that represents a
+// ResourceClaim (see IsPlaceholder). Holders that share a claim have the same devices.
 type Holding struct {
 	Holder  *corev1.Pod
 	Devices []*dra.Device

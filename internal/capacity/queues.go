@@ -39,8 +39,8 @@ type Gang struct {
 	// Reserved is the amount of resources that the queue reserves for the gang until the gang runs.
 	Reserved corev1.ResourceList
 	// FollowsPods is true if the PodGroup is created and deleted together with its Pods. In that case, only the Pods
-	// that exist count as reserved. Otherwise, a model that has just begun a cold start would find its capacity taken
-	// by its own PodGroup.
+	// that exist count as reserved. Without that rule, a model that has just begun a cold start would find its capacity
+	// taken by its own PodGroup.
 	FollowsPods bool
 }
 

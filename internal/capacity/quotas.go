@@ -79,9 +79,9 @@ func (r *Rules) quotaLimit(l Limit, quota *corev1.ResourceQuota, pods []corev1.P
 	})}
 }
 
-// usesOfQuota computes a quota's usage from the namespace's Pods rather than from the quota's status. The status still
-// counts a Pod for a moment after the Pod is deleted, and during that moment a second model would be swapped out
-// unnecessarily.
+// usesOfQuota computes a quota's usage from the namespace's Pods. If all Pods are known, this is better than the
+// quota's status. The status still counts a Pod for a moment after the Pod is deleted, and during that moment a second
+// model would be swapped out unnecessarily.
 func (r *Rules) usesOfQuota(namespace string, pods []corev1.Pod, takes func(*corev1.Pod) int64) (uses []limitUse) {
 	for i := range pods {
 		if pod := &pods[i]; pod.Namespace == namespace && !isFinished(pod) && !r.isStuck(pod) {

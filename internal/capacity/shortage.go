@@ -54,7 +54,8 @@ type Shortage struct {
 	// is the largest free amount on a single matching node.
 	Offered, Free, MostFree int64
 	// Largest is the largest amount of the resource that a single node offers. If a Pod is TooLarge even though some
-	// node offers enough of the resource, only the nodes with enough of the Pod's scarcer resources are considered.
+	// node offers enough of the resource, Largest counts only the nodes that have enough of the Pod's scarcer
+	// resources, such as GPUs.
 	Largest int64
 	// Barriers counts the nodes that are large enough but that the Pods cannot use, by the barrier that excludes them.
 	Barriers map[Barrier]int

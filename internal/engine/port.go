@@ -78,10 +78,10 @@ func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 		return listens
 	}
 	if i := slices.IndexFunc(ofNewest, hasNumber(wanted)); i >= 0 && len(own) == len(ofNewest) {
-		return own[i].ContainerPort // The edit changed only the port numbers.
+		return own[i].ContainerPort // The newest spec changed only the port numbers.
 	}
 	if len(own) == 0 && newest.hasExplicitPort && s.isStartedLike(newest) {
-		return wanted // The edit only declared the port that the route already used.
+		return wanted // The newest spec only added a declaration of the port that the route already used.
 	}
 	return cmp.Or(s.firstPort(), podmeta.DefaultPort)
 }
@@ -92,8 +92,8 @@ func (s *Server) isStartedLike(other *Server) bool {
 	return slices.Equal(a.Command, b.Command) && slices.Equal(a.Args, b.Args) && reflect.DeepEqual(a.Env, b.Env)
 }
 
-// portFor returns the route's port if the Pod declares that port or has no default port. Otherwise, it returns the
-// Pod's first port.
+// portFor returns the route's port if the Pod declares that port, or if its regular containers do not declare any port.
+// Otherwise, it returns the Pod's first port.
 func (s *Server) portFor(ofRoute int32) int32 {
 	if s.DeclaresPort(hasNumber(ofRoute)) {
 		return ofRoute

@@ -72,8 +72,9 @@ func vllmTransport(s *Server) string {
 	}
 }
 
-// vllmUnusedRDMA returns a warning if the server requests EFA but NIXL is not configured to use it. Only EFA is
-// checked, because NIXL's default backend finds other RDMA devices by itself.
+// vllmUnusedRDMA returns a warning if the prefill and decode roles both request EFA (AWS's Elastic Fabric Adapter), but
+// NIXL is not configured to use it. Only EFA is checked, because NIXL's default backend finds other RDMA devices by
+// itself.
 func vllmUnusedRDMA(s *Server) string {
 	if !s.usesEFA() || hasDottedConnector(s) || vllmTransport(s) != "UCX" {
 		return ""

@@ -35,14 +35,14 @@ type Gate struct {
 	Now  func() time.Time
 
 	mu sync.Mutex
-	// view is the last result of Read. It is nil during a read, after a failed read, and from some time after the view
-	// has expired.
+	// view is the last result of Read. It is nil during a read and after a failed read, and is reset to nil some time
+	// after it has expired.
 	view                 *capacity.View
 	readAt               time.Time
 	isReading, hasFailed bool
 	// missesPods is true if, since the last read began, the manager has planned Pods that compete for capacity. The
-	// view then cannot confirm a move. It can still show that a replica has no capacity, so that replica does not have
-	// to wait for the moves of all other models.
+	// cached view does not include those Pods, so it cannot confirm a move. It can still show that a replica has no
+	// capacity, so that replica does not have to wait for the moves of all other models.
 	missesPods bool
 	// isOutdated is true if the last view showed free capacity, but is too stale to confirm a move. The next read then
 	// happens early.
