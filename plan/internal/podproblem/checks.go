@@ -46,8 +46,8 @@ func First(pods ...*corev1.Pod) *Problem {
 	return nil
 }
 
-// gated reports a Pod that is waiting for its queue to grant quota. It serves callers that cannot inspect the Pod's
-// gang.
+// gated reports a Pod that is waiting for its queue to grant quota. This check exists for callers that cannot inspect
+// the Pod's gang.
 func gated(p *state.Pod) *Problem {
 	if !facts.AwaitsQuota(p) {
 		return nil

@@ -42,6 +42,7 @@ const (
 	KueueGate
 	// KueueTopologyGate means that Kueue has admitted a Pod, but has not chosen its node.
 	KueueTopologyGate
-	// KueuePodSetGroupGate is KueueTopologyGate for a Pod in a PodSet group.
+	// KueuePodSetGroupGate means that Kueue has admitted a Pod that belongs to a PodSet group, but has not chosen its
+	// node.
 	KueuePodSetGroupGate
 )

@@ -155,7 +155,8 @@ func findDependencies(m *Model, role *Role, all []*Role) {
 	}
 }
 
-// lacksNewReplica reports whether a role is still waiting for its first stable updated replica.
+// lacksNewReplica reports whether a role is still waiting for its first updated replica to be Ready for
+// minReadySeconds.
 func lacksNewReplica(m *Model, role *Role) bool {
 	p := role.Progress
 	expectsReplicas := p.runsOld || p.Starting > 0 || m.Unproven.frozen[role.Role] != nil

@@ -102,8 +102,8 @@ func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServ
 type evidence struct {
 	// update is the best health among the groups or replicas that have the update revision.
 	update facts.Health
-	// stable is the newest older revision with a stable group or replica. loaded is the newest older revision with a
-	// group or replica that is not down.
+	// stable is the newest older revision with a stable group or replica, meaning one that has been Ready for
+	// minReadySeconds. loaded is the newest older revision with a group or replica that is not down.
 	stable, loaded *state.Revision
 }
 

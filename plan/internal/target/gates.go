@@ -75,7 +75,7 @@ func weightsGate(m *Model, members iter.Seq[poolUnit]) {
 		case u.isGroup():
 			retarget(m, u, cmp.Or(x.fallback(m), m.Interim))
 		default:
-			retarget(m, u, cmp.Or(x.fallback(m), u.group.target)) // Interim might not have the role.
+			retarget(m, u, cmp.Or(x.fallback(m), u.group.target)) // The interim revision (m.Interim) might not have this role.
 		}
 	}
 }
@@ -113,7 +113,8 @@ func unprovenGate(m *Model, members iter.Seq[poolUnit]) {
 	setUnprovenLimits(m)
 	for _, c := range sortedClaims(m, members) {
 		u := c.unit()
-		// The arbiter exceeds the limit to repair a model that is down; see blocksRepair.
+		// To repair a model that is down, the arbiter replaces groups beyond the limit; see blocksRepair in package
+		// arbiter.
 		isRepair := u.isGroup() && m.Unproven.NothingServes() && m.IsReplaced(u.group)
 		if c.kind == claimGranted || isRepair || c.kind != claimDenied && m.Unproven.Allows(u) {
 			m.Unproven.Add(u)

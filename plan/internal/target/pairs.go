@@ -149,7 +149,8 @@ func (f PairingForecast) abandoned(r *Replica, rev *state.Revision) (left []*Rep
 	return left
 }
 
-// mustStay reports whether the rollout will not replace a replica in the foreseeable future.
+// mustStay reports whether a replica keeps its revision for the foreseeable future: it is not due for an update, the
+// new weights are still downloading, or the rollout is held.
 func (f PairingForecast) mustStay(r *Replica) bool {
 	return !r.Due || f.Model.AwaitsWeights() || f.Model.Held
 }

@@ -104,7 +104,7 @@ func asPoolUnits[T poolUnit](units []T) []poolUnit {
 }
 
 // findStandby returns the groups or role replicas in one pool that are on a terminating node, and whose replacements
-// are ready to take over. Those that the rollout would delete anyway come first.
+// are ready to take over. The groups or replicas that the rollout would delete anyway come first.
 func findStandby(m *Model, members []poolUnit) []standby {
 	var due, others []standby
 	for _, replacement := range members {

@@ -64,13 +64,14 @@ func (u *Unit) Target() *state.Revision { return u.target }
 func (u *Unit) unit() *Unit   { return u }
 func (u *Unit) isGroup() bool { return u.Pool.group == nil }
 
-// poolUnit is a Group or a Replica. The rules for pools are written once, and use these methods where the two kinds differ.
+// poolUnit is a Group or a Replica. The scaling and rollout rules are written once for both kinds, and call these
+// methods where the two differ.
 type poolUnit interface {
 	unit() *Unit
 	ordinal() int
 	HasPods() bool
-	// forPosition and forSize describe the unit to packages position and size, with the fields whose meaning differs
-	// between groups and role replicas. addServerState adds what the Gateway reports.
+	// forPosition and forSize convert the group or role replica to the input of packages position and size. They fill
+	// in only the fields whose meaning differs between the two kinds. addServerState adds what the Gateway reports.
 	forPosition(*Model) position.Unit
 	forSize(*Model) size.Unit
 	addServerState(*Model, *size.Unit)

@@ -51,7 +51,7 @@ func setUnprovenLimits(m *Model) {
 		if t.NothingServes() {
 			t.maxAtRisk = maxAtRiskFromZero(limits, m.Pool.Surge)
 		}
-		// Every updated group is at risk, so maxAtRisk is the only limit.
+		// Every updated group depends on the unproven revision in order to serve, so maxAtRisk is the only limit.
 		t.pools[m.Pool] = unprovenPoolLimits{remaining: math.MaxInt, safe: 0}
 		return
 	}

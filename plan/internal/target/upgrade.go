@@ -12,9 +12,9 @@ import (
 )
 
 // Up to Gangway 0.2, a percentage partition protected the lowest ordinals regardless of their revisions. In later
-// releases, it protects that percentage of the groups or replicas with the current revision. An upgrade must not
-// replace Pods, so a pool in which the two meanings differ keeps the earlier meaning until the user changes its
-// template or partition. status.ordinalPartitions lists these pools.
+// releases, it keeps that percentage of the groups or replicas on the current revision, regardless of their ordinals.
+// An upgrade must not replace Pods, so a pool in which the two meanings differ keeps the earlier meaning until the user
+// changes its template or partition. status.ordinalPartitions lists these pools.
 
 // keptOrdinalPartitions returns the entries of status.ordinalPartitions that still apply, because their template and
 // partition have not changed.

@@ -22,8 +22,8 @@ func waitsForClaim(in *Input, a *attempt) bool {
 	return schedulingProblem(in.JobPod) == "" || isAboutVolume(in.JobPod) || in.ClaimWarning != ""
 }
 
-// isAboutVolume reports whether a Pod is unschedulable because of a volume. It matches the scheduler's messages
-// "unbound immediate PersistentVolumeClaims" and "persistent volumes to bind".
+// isAboutVolume reports whether a Pod is unschedulable because of a volume. It looks for the word "volume" in the
+// scheduler's message, as in "unbound immediate PersistentVolumeClaims" and "persistent volumes to bind".
 func isAboutVolume(pod *corev1.Pod) bool {
 	return strings.Contains(strings.ToLower(schedulingProblem(pod)), "volume")
 }

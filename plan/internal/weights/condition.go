@@ -72,7 +72,7 @@ func IsFailureOfJob(reason string) bool {
 // Job that cannot start says nothing about the volume. But once files were found missing, they count as present again
 // only after a Job has succeeded.
 func hasFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, last metav1.ConditionStatus) bool {
-	hasSucceeded := a.phase == succeeded || record.Commit == weightsjob.UnknownCommit // A forecast of a change uses UnknownCommit, and assumes that the download succeeds.
+	hasSucceeded := a.phase == succeeded || record.Commit == weightsjob.UnknownCommit // A forecast (the preview of a spec change) uses UnknownCommit, and assumes that the download succeeds.
 	return record.Commit != "" && (hasSucceeded || last != metav1.ConditionFalse)
 }
 

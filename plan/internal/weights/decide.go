@@ -88,7 +88,8 @@ type Output struct {
 	Bytes int64
 	// Condition is the WeightsReady condition, or nil for a model without weights.
 	Condition *metav1.Condition
-	// Failed is true if Condition reports a problem, rather than a download that is in progress or complete.
+	// Failed is true if Condition reports a problem. It is false for a download that is waiting for quota, in progress
+	// or complete.
 	Failed bool
 	// Records is the new status.weights.
 	Records []workloadv1alpha1.WeightsStatus
@@ -284,7 +285,7 @@ func isClaimMissing(in *Input) bool { return in.Spec.ClaimName != "" && in.Claim
 func isClaimDeleted(in *Input) bool { return in.Claim != nil && in.Claim.DeletionTimestamp != nil }
 
 // isClaimReplaced reports whether the Job wrote to an earlier PersistentVolumeClaim with the same name. It returns
-// false for a Job without a creation time, which a forecast uses.
+// false for a Job without a creation time, as in a forecast (the preview of a spec change).
 func isClaimReplaced(in *Input) bool {
 	created := &in.Job.CreationTimestamp
 	return in.Claim != nil && !created.IsZero() && created.Before(&in.Claim.CreationTimestamp)

@@ -10,8 +10,8 @@ import (
 )
 
 // Mistral publishes its weights in two formats, and the engine's flags determine which format it needs. One Source can
-// therefore have two records. When the flags ask for another format, a Job examines the same commit again, and no Pod
-// gets the new flags until that Job has finished.
+// therefore have two records in status.weights. When the flags ask for another format, a Job examines the same commit
+// again, and no Pod gets the new flags until that Job has finished.
 
 // annotationFormat is the Job annotation that stores the EngineFormat of the status record for which the Job was
 // created.

@@ -25,8 +25,8 @@ const maxNodeJobs = 10
 // nodeState is the reason and the message that the WeightsReady condition would have for the download on one node.
 type nodeState struct {
 	reason, message string
-	// rank selects the node to report. It is highest for a failed or blocked Job, lower for a download in progress, and
-	// lowest for a Job that is starting.
+	// rank selects the node to report. It is highest for a Job that has failed, is blocked or is waiting for Kueue,
+	// lower for a download in progress, and lowest for a Job that is starting.
 	rank int
 }
 

@@ -18,7 +18,8 @@ type Allowance struct {
 }
 
 // Apply converts the positions that scaling adds and removes into ordinals. It returns the resulting table, and the
-// ordinals to add and remove. Those ordinals include new replacements and superseded groups or replicas.
+// ordinals to add and remove. The added ordinals include new replacements, and the removed ordinals include superseded
+// groups or replicas.
 func (t *Table) Apply(positions size.Change, allowance Allowance) (next *Table, ordinals size.Change) {
 	if t == nil {
 		return nil, positions

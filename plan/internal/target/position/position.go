@@ -65,7 +65,8 @@ type Cluster interface {
 	IsOnTerminatingNode(ordinal int) bool
 	// IsRepelledBy reports whether a unit has a Pod on a node that the scheduler would not choose for that Pod again.
 	IsRepelledBy(ordinal int, node string) bool
-	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit.
+	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit. Replicas
+	// beyond a role's count in the spec are ignored.
 	IsAsStrong(ordinal, other int) bool
 	// CanServeWithout reports whether a unit serves reliably and has at least as many available replicas as another
 	// unit (see IsAsStrong), so that the other unit can be deleted.

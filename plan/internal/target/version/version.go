@@ -29,7 +29,8 @@ type Pool struct {
 	IsPercentage bool
 	// Surge is the number of units that the rollout has added.
 	Surge int
-	// UpdateIsSafe is true if the update revision is proven, its weights are downloaded, and no roleCoordination orders its rollout.
+	// UpdateIsSafe is true if the update revision has already served successfully (it is proven), its weights are
+	// downloaded, and no roleCoordination orders its rollout.
 	UpdateIsSafe bool
 }
 
