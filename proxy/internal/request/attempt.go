@@ -171,7 +171,7 @@ func (a *Attempt) NoteUsage(t usage.Tokens) {
 // cached.
 func (a *Attempt) CachedFraction() float64 { return a.delivery.CachedShare() }
 
-// NoteStoredResponse tells the load balancer the ID under which the server stores its response.
+// NoteStoredResponse tells the load balancer the ID under which the attempt's last server stores its response.
 func (a *Attempt) NoteStoredResponse(id string) { a.delivery.NoteStoredResponse(id) }
 
 // StreamFailure returns the error event that the response stream contained, or nil.

@@ -142,8 +142,8 @@ func (c *Config) destination(f *routing.Forward, r *http.Request) *routing.Desti
 	return f.Destination()
 }
 
-// Rules returns which paths and names of its model a route offers. They are decoded once for each Config and then shared, so the
-// caller must not modify them.
+// Rules returns the route's rules for path access, model aliases and fallback. They are decoded once for each Config
+// and then shared, so the caller must not modify them.
 func (c *Config) Rules(route *routing.Route) *routerules.Rules {
 	if len(route.Filters) == 0 {
 		return &defaultRules

@@ -12,7 +12,8 @@ type partsSent struct {
 // runs through the remaining middleware on its own goroutine, so it shares no state with req that this middleware
 // changes. The caller must copy back whatever the earlier middleware needs, and must call End on the part.
 //
-// admitted is called when the queue has given the part its slots. The new part has no body, timeout or token limits.
+// admitted is called when the queue has given the part its slots. The new part has no body yet, and has no timeout or
+// token limits.
 func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 	part := &Request{
 		Context: req.Context, Listener: req.Listener, Entrance: req.Entrance, Config: req.Config, Client: req.Client,

@@ -225,7 +225,7 @@ func (req *Request) SetTarget(method, path string) {
 	req.operation.isCurrent = false
 }
 
-// SetRoute gives the request a route, which can be nil, and selects the backend of its first attempt.
+// SetRoute sets the request's route, which can be nil, and selects the backend for the request's first attempt.
 func (req *Request) SetRoute(route *routing.Route, r *http.Request) {
 	req.Route, req.Log.Route, req.first = route, "", Attempt{}
 	req.operation.isCurrent = false

@@ -33,8 +33,9 @@ type Records struct {
 	// quarantinedKeys maps the commonKey of a quarantined request to the key of the record that caused the quarantine,
 	// so that other models reject the request too.
 	quarantinedKeys map[uint64]uint64
-	// harmless maps the hash of a list's parameters to the time when a list of prompts with these parameters last got
-	// its first response.
+	// harmless maps the hash of a list's parameters to the last time that a list of prompts with these parameters got
+	// its first response without a failure. For Duration after that time, further lists with these parameters skip
+	// isolation.
 	harmless map[uint64]time.Time
 }
 

@@ -59,8 +59,9 @@ type failure struct {
 
 // serverCrash describes one crash of a server, and which calls it affected.
 type serverCrash struct {
-	// lastOpen is the number of the last call that began before the crash. Later calls, up to lastWhileDown, reached a
-	// server that had already crashed.
+	// lastOpen is the number of the server's latest call at the time when the crash's first confirmed failure ended.
+	// Calls up to that number count as in flight during the crash. Later calls, up to lastWhileDown, reached a server
+	// that had already crashed.
 	lastOpen, lastWhileDown uint64
 	// key identifies the first request that failed in the crash. wasShared is true if another request was in flight
 	// too.

@@ -36,7 +36,8 @@ func Refused(data []byte, operation, message string) Edits {
 	if rejectedToolCalls.MatchString(message) {
 		return repairCalls(request)
 	}
-	// Ignore the message's other sentences, which give advice and name what the model does support.
+	// Use only the sentences that say that something is unsupported. The other sentences give advice, and name what the
+	// model does support.
 	refusals := slices.DeleteFunc(strings.Split(message, ". "), func(s string) bool { return !unsupported.MatchString(s) })
 	refused, named := words(strings.Join(refusals, " ")), words(message)
 	// Switch to the nearest supported effort. If the field were dropped, a request for no reasoning would pay for the

@@ -18,7 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/retryafter"
 )
 
-// maxWait is the longest time between two attempts.
+// maxWait is the longest time between two attempts. A request is not retried if the provider's Retry-After asks for a
+// longer wait.
 const maxWait = 30 * time.Second
 
 // ErrTimeout is returned when a provider sends nothing for longer than the AIService's spec.timeout.

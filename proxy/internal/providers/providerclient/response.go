@@ -76,7 +76,8 @@ func (c *Call) completion(r *http.Response) ([]byte, error) {
 // credential, which some providers quote.
 func (c *Call) failure(r *http.Response) ([]byte, error) {
 	data, err := io.ReadAll(io.LimitReader(r.Body, maxError))
-	// A shorter key is a placeholder, and could match a part of any word.
+	// A key that is shorter than minLength is only a placeholder. It is not redacted, because it could match a part of
+	// any word.
 	const minLength = 8
 	value := c.client.filter.Secret
 	if key := value[bytes.LastIndexByte(value, ' ')+1:]; len(key) >= minLength {

@@ -127,7 +127,7 @@ func (k *Key) Seal(id string, at Location, client string) string {
 
 // IsFor reports whether id is authentic and was sealed for the given API client.
 func (k *Key) IsFor(id *ID, client string) bool {
-	// Sealing the content again verifies the tag, and also rejects any other spelling of the same number.
+	// Sealing the content again verifies the tag, and also rejects any other base-62 spelling of the same number.
 	return CanSeal(id.Original) && hmac.Equal([]byte(k.Seal(id.Original, id.Location, client)), []byte(id.Sealed))
 }
 

@@ -126,7 +126,8 @@ func (e *endpoint) disconnect() {
 	}
 }
 
-// readPartialSuccess returns the outcome of an export that the endpoint has confirmed.
+// readPartialSuccess returns the outcome of an export to which the endpoint responded with success. The outcome is
+// still a failure if the response reports rejected spans.
 func readPartialSuccess(response *collectorpb.ExportTraceServiceResponse) outcome {
 	if rejected := response.GetPartialSuccess().GetRejectedSpans(); rejected > 0 {
 		return outcome{failure: auditlog.Refused, cause: errors.New("the endpoint rejected spans in a partial success"), rejected: int(rejected)}

@@ -15,12 +15,14 @@ const (
 	// batchDelay is how long the exporter waits for more records, so that a busy Pod does not send a request for each
 	// record.
 	batchDelay = 100 * time.Millisecond
-	// minBackoff and maxBackoff bound the delay between attempts to reach a failing endpoint. maxBackoff is shorter
-	// than flushTimeout, so that a shutdown includes at least one more attempt.
+	// minBackoff and maxBackoff bound the exponential backoff between attempts to reach a failing endpoint. An
+	// endpoint's Retry-After can make the delay longer. maxBackoff is shorter than flushTimeout, so that a shutdown
+	// includes at least one more attempt.
 	minBackoff, maxBackoff = 250 * time.Millisecond, 5 * time.Second
 	// maxRetryAfter caps an endpoint's Retry-After, so that a wrong value cannot stop the audit log for days.
 	maxRetryAfter = 5 * time.Minute
-	// probeValidity is how long after a successful probe a failure is attributed to the records and not to the endpoint.
+	// probeValidity is how long a successful probe counts as evidence that the endpoint works. An export failure during
+	// that time is attributed to the records.
 	probeValidity = 5 * time.Second
 )
 
@@ -41,7 +43,8 @@ type exporter struct {
 	// isThrottled is true if the endpoint's last failure asked for a pause. Probes would then only use up its rate
 	// limit.
 	isThrottled bool
-	// retriesFirst alternates, so that new records and retries cannot starve each other.
+	// retriesFirst is true if retries are taken before new records. It alternates in each round of exports, so that
+	// neither can starve the other.
 	retriesFirst bool
 }
 

@@ -50,7 +50,8 @@ func newGRPCTransport(u *url.URL, network *egress.Unguarded) (transport, error) 
 	return t, nil
 }
 
-// reconnect keeps gRPC from retrying a connection by itself, because the exporter decides when to try again.
+// reconnect is a gRPC backoff that is long enough to keep gRPC from retrying a connection by itself, because the
+// exporter decides when to try again.
 var reconnect = grpcbackoff.Config{BaseDelay: exportTimeout, Multiplier: 1, MaxDelay: exportTimeout}
 
 type observedHandshake struct {

@@ -30,9 +30,9 @@ const (
 // Prompt is a request body that has not yet been converted to audit record content. A queued request already keeps its
 // body in memory, so the conversion waits until the request leaves the queue.
 type Prompt struct {
-	// Model is the model that the body names.
+	// Model is the model name from the request body.
 	Model string
-	// Size is the length of the body.
+	// Size is the length of the request body in bytes.
 	Size int
 	// Read converts the body to content of at most limit bytes. It is nil if there is nothing to record.
 	Read func(limit int) genai.Content

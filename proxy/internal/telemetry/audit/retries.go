@@ -51,7 +51,7 @@ func (r *retries) add(b *batch, result outcome) {
 		r.batches = append(r.batches, &batch{entries: slices.Clone(b.entries[:half])}, &batch{entries: slices.Clone(b.entries[half:])})
 		return
 	case result.isThrottled:
-		b.due = time.Now().Add(refusalDelay) // A rate limit is no reason to give up content.
+		b.due = time.Now().Add(refusalDelay) // Throttling does not count as a refusal, because a rate limit is no reason to drop a record's prompt and response.
 	case b.refusals < maxRefusals:
 		b.refusals++
 		b.due = time.Now().Add(refusalDelay)

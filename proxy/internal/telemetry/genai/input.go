@@ -38,7 +38,7 @@ func (c *Content) Output() string { return c.output.String() }
 // Omitted returns a sorted JSON array of the kinds of content that were deliberately not recorded, or "" if there are none.
 func (c *Content) Omitted() string { return c.omitted.String() }
 
-// Size is an upper bound for the length of all attributes together, except for Omitted.
+// Size returns an upper bound for the combined length of all attributes, except for Omitted.
 func (c *Content) Size() int { return c.inputSize() + c.output.size() }
 
 func (c *Content) inputSize() int {

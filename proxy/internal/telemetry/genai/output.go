@@ -64,7 +64,7 @@ func (o *Output) Begin(status int, h http.Header) {
 		o.format = asDocument
 	case strings.HasPrefix(name, "images/"), name == "audio/speech", modalityOf(o.mimeType) != "":
 		o.format = asMedia
-	case o.operation.Work == inference.Reads && len(o.operation.Batch) > 0: // Vectors and scores tell a reader nothing.
+	case o.operation.Work == inference.Reads && len(o.operation.Batch) > 0: // Embedding vectors and scores are not recorded, because they tell a reader nothing.
 		o.format = notRecorded
 		if strings.Contains(name, "embed") || name == "encode" || name == "pooling" {
 			o.encoder.omitted |= omittedEmbeddings

@@ -37,7 +37,8 @@ func (e *encoder) tools(definitions value) (encoded []string) {
 	return encoded
 }
 
-// tool converts a tool definition. Only a tool that the server runs, such as an MCP server, can have credentials.
+// tool converts a tool definition, and redacts credentials in its top-level fields. Only a tool that the server runs,
+// such as an MCP server, can have credentials.
 func (e *encoder) tool(definition value) string {
 	o := e.object(definition)
 	if !definition.isObject() {

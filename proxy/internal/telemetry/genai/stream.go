@@ -23,7 +23,7 @@ type stream struct {
 	// awaitsItem is true if events were skipped because their item's final event repeats them, and that event has not
 	// arrived yet.
 	awaitsItem bool
-	// extraSize is the memory that addExtra has used.
+	// extraSize is the number of bytes that addExtra has used for unrecognized event fields.
 	extraSize int
 
 	template template
@@ -50,7 +50,8 @@ const (
 	toolCallBlock  blockKind = "tool_call"
 	// partBlock is a part that arrived in one event, and is already encoded.
 	partBlock blockKind = "part"
-	// unknownBlock collects the data of events from other APIs.
+	// unknownBlock collects the data of events from unknown APIs, and the unrecognized fields of a chat completion's
+	// deltas.
 	unknownBlock blockKind = "unknown"
 )
 
@@ -128,8 +129,9 @@ func (o *Output) addParts(index int64, parts []part) {
 
 var extraSeed = maphash.MakeSeed()
 
-// addExtra adds what an event contains besides the known content, if anything. Some servers repeat the same citations in every
-// event, so equal parts are added once. Others repeat all text so far, so these parts can use only a quarter of the limit.
+// addExtra adds p, a part with an event's unrecognized fields, unless p is the zero part. Some servers repeat the same
+// citations in every event, so equal parts are added only once. Other servers repeat all text so far, so these parts
+// can use only a quarter of the limit.
 func (o *Output) addExtra(choice, index int64, p part) {
 	if p == (part{}) {
 		return

@@ -22,8 +22,8 @@ var (
 // Small is the size of the largest body that fits into the buffers of any connection, so that sending it never blocks.
 const Small = 32 << 10
 
-// Body is a reader of a request body. Clone returns further readers of the same body, and the memory is freed when all
-// of them are closed.
+// Body is a reader of a request body. Clone returns further readers of the same body, each of which begins at the
+// start. The memory is freed when all readers are closed.
 type Body struct {
 	*content
 	offset int64
