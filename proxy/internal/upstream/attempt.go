@@ -82,8 +82,8 @@ func (d *Delivery) needsPlain(r *http.Response) bool {
 	return d.request.Decompress || d.cluster.Model() && d.request.Call.ReadsEvents(r)
 }
 
-// sendOrResend sends a request to server s. It resends a harmless request once, on a new connection, if the server
-// closes a keep-alive connection without responding.
+// sendOrResend sends a request to server s. If the request is harmless (safe to send twice) and the server closes a
+// keep-alive connection without responding, sendOrResend resends it once, on a new connection.
 func (d *Delivery) sendOrResend(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
 	if !harmless {
 		return d.sendOnce(r, content, s, http1.Safe)

@@ -131,8 +131,9 @@ func (d *round) countRequest(version balancing.Version) (sample revisionerrors.S
 	return sample
 }
 
-// countSuccess credits the servers that served the request. The success also shows that the request was valid, so it
-// counts earlier failures against the old version, or against the new version if an old server succeeded.
+// countSuccess credits the servers that served the request. The success also shows that the request was valid, so its
+// earlier failures now count: a failure on an old server always, and a failure on a new server only if an old server
+// has served the request.
 func (d *round) countSuccess(a *assignment) {
 	d.cluster.observe(&revisionerrors.Observation{
 		Request: d.description().Request, Sample: d.countRequest(d.version),

@@ -41,8 +41,8 @@ func (o outageCollector) Collect(out chan<- prometheus.Metric) {
 			continue
 		}
 		value := 0.0
-		// Report an outage only if requests have had another model to go to. Otherwise no traffic is diverted, and no
-		// check clears a silent server.
+		// Report an outage only if the model has had requests that could go to another model. Otherwise no traffic is
+		// diverted, and no check detects that a silent server has recovered.
 		if c.health.HasRequestsWithFallback() && c.health.HasOutage(health.ForSomeClients) {
 			value = 1
 		}

@@ -13,8 +13,8 @@ type sender interface {
 	// equally healthy servers, or 0.
 	pick(first uint64) (*assignment, error)
 	// send sends the request to the server that pick assigned, and marks that server as tried. content is the request
-	// body, or nil. A harmless request may be sent twice. The assignment is released on an error, or when the response
-	// is closed.
+	// body, or nil. harmless is true if the request is safe to send twice. The assignment is released on an error, or
+	// when the response is closed.
 	send(r *http.Request, content *body.Body, a *assignment, harmless bool) result
 	// hasAlternative reports whether another pick would find a healthy server. hasTriedAll reports whether it would
 	// find no server at all.

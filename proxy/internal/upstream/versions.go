@@ -57,9 +57,9 @@ func (d *round) assignByVersion(first uint64) (*assignment, error) {
 }
 
 // assignSampleOrNext assigns the next server, but deliberately sends some first attempts to a new server of a rollout:
-// retests, and samples for a server that the balancer avoids because of its errors. The comparison would otherwise get
-// too few results before the rollout moves on. This costs the client little, because a failure is retried on an old
-// server.
+// retests (a client's next requests of a kind that the new version has failed), and samples for a server that the
+// balancer avoids because of its errors. The comparison of versions would otherwise get too few results before the
+// rollout moves on. This costs the client little, because a failure is retried on an old server.
 func (d *round) assignSampleOrNext(first uint64) (*assignment, error) {
 	if d.count > 0 || !d.isCounted() || d.isolationState() != (requestquarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
 		return d.assignNext(d.sender, first)

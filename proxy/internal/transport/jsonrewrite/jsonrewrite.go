@@ -69,7 +69,6 @@ func edit(r *http.Response, s scanner) {
 	}
 }
 
-// editedBody is a response body that is edited as it is read.
 type editedBody struct {
 	io.ReadCloser
 	scanner scanner

@@ -135,9 +135,10 @@ func (r *Rules) MayHaveActed(e Ending) bool {
 	return false
 }
 
-// OnNewConnection reports whether a harmless request should be resent to the same server on a new connection after err.
-// The caller resends it only once, because the request may have crashed the server. Requests that are not harmless
-// avoid this case by using only connections that are known to be open.
+// OnNewConnection reports whether a harmless request (see Rules.Harmless) should be resent to the same server on a new
+// connection after err. The caller resends it only once, because the request may have crashed the server. Requests that
+// are not harmless are not resent, so they reuse only connections that the server is expected to keep open
+// (http1.Safe).
 func OnNewConnection(err error, content *body.Body) bool {
 	return errors.Is(err, http1.ErrStale) && content.Repeatable()
 }
@@ -149,7 +150,7 @@ func UnderOwnName(status int, content *body.Body) bool {
 }
 
 // WithoutRank reports whether to resend a request without a data-parallel rank, because the engine may have rejected
-// only the rank. wasSentSo is true if that has already been tried.
+// only the rank. wasTried is true if the request has already been resent that way.
 func WithoutRank(wasSentSo bool, content *body.Body) bool { return !wasSentSo && content.Repeatable() }
 
 // WithoutUsageOption reports whether to resend a request without the stream_options that the proxy added to it. text is

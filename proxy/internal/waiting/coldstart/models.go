@@ -41,8 +41,8 @@ func New() *Models { return &Models{changed: make(chan struct{}, 1)} }
 // Changed returns a channel that receives a value when the result of Demand has changed.
 func (all *Models) Changed() <-chan struct{} { return all.changed }
 
-// Demand returns the demand state of each model, by name, for this proxy Pod's report. A model's use for model
-// swapping, if set, is under demand.UseKey.
+// Demand returns the demand state of each model, by name, for this proxy Pod's report. If a model has a demand.Use,
+// which the control plane needs to decide on model swaps, the map also holds that value under demand.UseKey.
 func (all *Models) Demand() map[string]string {
 	all.mu.Lock()
 	defer all.mu.Unlock()

@@ -53,16 +53,18 @@ func (all *Models) Activate(cluster string) {
 }
 
 func (m *model) begin(now time.Time) {
-	// The queue learns slightly later than this package that it must buffer the requests of a Released model (one that
-	// is about to yield its GPUs).
+	// Delay this request even if the model still has servers. That applies to a Released model (one whose servers may
+	// stop for a model swap) too, because the queue learns slightly later than this package that it must buffer the
+	// model's requests.
 	if m.reported.State == demand.Idle || m.reported.Use == demand.Released {
 		m.serversStableAt = now.Add(settleTime)
 	}
 	m.tracker.Begin(now)
 }
 
-// Divert records that another model serves the request. The request then continues to count as demand for its original
-// model for a while after End, so that the model can be swapped in. It does nothing if r is nil.
+// Divert records that another model serves the request. If the original model cannot serve requests when End is called,
+// the request continues to count as demand for that model for a while, so that the model can be swapped in. Divert does
+// nothing if r is nil.
 func (r *Request) Divert() {
 	if r != nil {
 		r.isDiverted = true

@@ -114,8 +114,8 @@ func (q *queue) needsSlots(t *Ticket) bool {
 	return t.Slot && slices.ContainsFunc(q.slots.servers, t.canUse)
 }
 
-// enter creates a request's Ticket. It admits the request at once if it needs no slot, or if slots are free and no
-// other request is waiting.
+// enter creates a request's Ticket. Unless the request has to wait for a cold start or in the prompt buffer, enter
+// admits it at once if it needs no slot, or if it fits on a server and no other request is waiting.
 func (q *queue) enter(r Request) *Ticket {
 	r.Sequences = max(1, r.Sequences)
 	q.tickets++
@@ -222,7 +222,6 @@ func (q *queue) dispatch() {
 	}
 }
 
-// lockAndDispatch locks the mutex and calls dispatch.
 func (q *queue) lockAndDispatch() {
 	q.all.mu.Lock()
 	defer q.all.mu.Unlock()

@@ -42,7 +42,8 @@ func (s oneServer) Choose(balancer.Affinity, func(uint64) balancer.Offer) (id ui
 // server is a usable server, together with the requests that are waiting specifically for it.
 type server struct {
 	balancer.Usable
-	// index is the server's position in demand.Share.Servers. It is not valid for a server that awaits its probe.
+	// index is the server's position in demand.Share.Servers. It is not valid for an ejected server that awaits its
+	// probe (one request that tests whether it has recovered).
 	index int
 	// tied holds the requests that can use only this server. preferring holds the requests that prefer it but can go
 	// elsewhere.

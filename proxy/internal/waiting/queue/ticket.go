@@ -49,8 +49,8 @@ const (
 	left
 )
 
-// Ticket represents a request's position in a queue and, once it is admitted, its slots. Leave can be called from any
-// goroutine. The other methods are meant for the request's goroutine.
+// Ticket represents a request's position in a queue and, once it is admitted, its slots. Leave and HandOnRest can be
+// called from any goroutine. The other methods are meant for the request's goroutine.
 type Ticket struct {
 	// The Request's TextSize, Prompt and Name can be changed before Wait is called.
 	Request

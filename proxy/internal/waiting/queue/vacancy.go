@@ -160,7 +160,7 @@ func (v *vacancy) slotWait(s *server, t *Ticket, backlog int) time.Duration {
 	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacity.PerServer))
 }
 
-// fitsAnywhere reports whether a request can start on any server.
+// fitsAnywhere reports whether there is a server on which a request can start now.
 func (v *vacancy) fitsAnywhere(t *Ticket) bool {
 	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return v.fits(s, t) })
 }
