@@ -35,8 +35,9 @@ func (c mutationAwareClient) Update(ctx context.Context, obj client.Object, opts
 }
 
 // undoAdmission replaces in.HTTPRoute with the version that the manager last sent, before admission mutated it, and
-// reports whether it did so. Otherwise, RouteReady would wait for an update that a policy always changes. The observed
-// route is kept if the mutation is harmful, or if it dropped the timeouts, which the planner reports.
+// reports whether it did so. Without this, the RouteReady condition would wait forever for an update that a policy
+// always changes. The observed route is kept if the mutation is harmful, or if it dropped the timeouts, which the
+// planner reports.
 func undoAdmission(mutations *foreignmutations.Tracker, in *route.Input) bool {
 	if in.HTTPRoute == nil {
 		return false

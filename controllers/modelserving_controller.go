@@ -33,9 +33,10 @@ import (
 // modelServingController is the name of the controller in logs and metrics.
 const modelServingController = "modelserving"
 
-// ModelServingReconciler reconciles ModelServings. The only state that it keeps between reconciles is the backoff after
-// failures, the pacing of reconciles, which ServingGroups are healthy and unchanged, the mutations made by admission,
-// the writes that the cache does not show yet, and the role replicas that it recently reported as running.
+// ModelServingReconciler reconciles ModelServings. Between reconciles, it remembers the backoff after failures, the
+// pacing of reconciles, which ServingGroups are healthy and unchanged, the mutations made by admission, the writes that
+// the cache does not show yet, any move of a replica to another node that is in progress, and the role replicas that it
+// recently reported as running.
 type ModelServingReconciler struct {
 	client    client.Client
 	gather    *gather.ModelServings

@@ -45,8 +45,7 @@ type pendingWrites struct {
 	// update.
 	status string
 	writes []apply.Written
-	// last is the time of the last write.
-	last time.Time
+	last   time.Time
 }
 
 func newOwnWrites() *ownWrites { return &ownWrites{of: map[types.NamespacedName]*pendingWrites{}} }
@@ -195,7 +194,8 @@ func (i snapshotIndex) shows(w apply.Written) bool {
 	case action.Delete:
 		return !ok || current.GetUID() != w.UID || current.GetDeletionTimestamp() != nil
 	case action.ForceDelete:
-		// A finalizer can keep the object indefinitely, so a grace period of zero is enough.
+		// A finalizer can keep the object indefinitely, so the force delete counts as visible once the grace period is
+		// zero.
 		return !ok || current.GetUID() != w.UID || ptr.Deref(current.GetDeletionGracePeriodSeconds(), 1) == 0
 	default:
 		return true

@@ -18,8 +18,8 @@ const (
 	// settleDelay is the minimum delay between a change to an owned object and the resulting reconcile. The Pods of a
 	// ServingGroup become Ready one after another, and the delay lets one reconcile handle all of them.
 	settleDelay = 50 * time.Millisecond
-	// A reconcile takes time for each Pod, so the reconciles of a large model are spaced out by pausePerPod for each
-	// Pod, up to maxPause.
+	// The cost of a reconcile grows with the number of Pods, so a model's reconciles are spaced out by pausePerPod for
+	// each of its Pods, up to maxPause.
 	pausePerPod = time.Millisecond
 	maxPause    = time.Second
 )

@@ -42,8 +42,7 @@ type routes struct {
 	caps  *Capabilities
 }
 
-// newRoutes registers the cache indexes for routing, and returns a routes. Call it once, before the controllers are set
-// up.
+// newRoutes also registers the cache indexes for routing, so call it only once, before the controllers are set up.
 func newRoutes(ctx context.Context, mgr ctrl.Manager, opts Options, caps *Capabilities) (*routes, error) {
 	if err := gather.IndexRoutes(ctx, mgr.GetFieldIndexer()); err != nil {
 		return nil, err

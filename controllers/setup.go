@@ -1,6 +1,6 @@
-// Package controllers contains the manager's reconcilers. Each reconciler reads the current state with package gather,
-// computes the necessary writes with package plan, and performs them with package apply. The reconcilers do not make
-// decisions themselves.
+// Package controllers contains the manager's reconcilers. The ModelServing and VLLMService reconcilers read the current
+// state with package gather, compute the necessary writes with package plan, and perform them with package apply. The
+// reconcilers do not make decisions themselves.
 package controllers
 
 import (

@@ -129,7 +129,6 @@ func (r *VLLMServiceReconciler) emit(ctx context.Context, v *aiinfrav1alpha1.VLL
 	}
 }
 
-// setupVLLMService registers the VLLMService controller and its watches.
 func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *foreignmutations.Tracker, gangScheduler *schedulerObjects) error {
 	pods, err := vllmPods(mgr, opts.Namespaces)
 	if err != nil {

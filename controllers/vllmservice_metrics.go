@@ -49,7 +49,6 @@ func reportVLLMMetrics(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.V
 	vllmRevisionFails.WithLabelValues(v.Namespace, v.Name).Set(fails)
 }
 
-// deleteVLLMMetrics deletes a VLLMService's metric series.
 func deleteVLLMMetrics(name types.NamespacedName) {
 	vllmReplicasDesired.DeleteLabelValues(name.Namespace, name.Name)
 	vllmRevisionFails.DeleteLabelValues(name.Namespace, name.Name)

@@ -23,7 +23,8 @@ import (
 )
 
 // missingPermissions returns the permissions that Gangway's RBAC manifests grant, but that the manager's credentials
-// lack. It ignores the permissions for disabled features.
+// lack. It ignores the permissions for Secrets, TokenReviews and Leases if the flags disable the features that need
+// them.
 func missingPermissions(ctx context.Context, cfg *rest.Config, o options) ([]rbacv1.PolicyRule, error) {
 	reviews, err := authorizationclient.NewForConfig(cfg)
 	if err != nil {

@@ -23,7 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
-// ownResources are Gangway's own custom resources, without which the manager cannot start.
+// ownResources are the custom resources without which the manager cannot start.
 var ownResources = []schema.GroupVersionResource{
 	workloadv1alpha1.GroupVersion.WithResource("modelservings"),
 	aiinfrav1alpha1.GroupVersion.WithResource("vllmservices"),

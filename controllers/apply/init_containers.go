@@ -27,8 +27,9 @@ func (r *run) fitTemplate(ctx context.Context, d *appsv1.Deployment) {
 	template.Spec = pod.Spec
 }
 
-// hasNewInitContainers reports whether Gangway's init containers were just built by the planner, rather than copied from the stored
-// template. Changing the stored ones would restart the Pods. They have a terminationMessagePath, which only the API server sets.
+// hasNewInitContainers reports whether Gangway's init containers were just built by the planner, rather than copied
+// from the stored template. Changing the stored containers would restart the Pods. They are recognized by their
+// terminationMessagePath, which only the API server sets.
 func hasNewInitContainers(template *corev1.PodTemplateSpec) bool {
 	i := slices.IndexFunc(template.Spec.InitContainers, initcontainer.IsAdded)
 	return i >= 0 && template.Spec.InitContainers[i].TerminationMessagePath == ""

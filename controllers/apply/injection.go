@@ -27,8 +27,8 @@ const (
 	// skipPeriod is how long the controller sets the scheduling fields of new Pods itself after the Pod webhook has
 	// failed to inject them.
 	skipPeriod = 30 * time.Second
-	// slowFailure is the duration from which a failed call to the Pod webhook suspends injection for all owners, so
-	// that they do not each have to wait for the same failure.
+	// slowFailure is the threshold for a slow failure of the Pod webhook. A call that takes this long to fail suspends
+	// injection for all owners, so that they do not each have to wait for the same failure.
 	slowFailure = time.Second
 	// allOwners is the key in Writer.skips for a failure that suspends injection for all owners. The other keys are
 	// owner UIDs.

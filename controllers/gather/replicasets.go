@@ -16,8 +16,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// readRunningTemplates returns the templates of the ReplicaSets that have Pods, without their pod-template-hash, in descending order
-// of Ready Pods. They matter only during a rollout, so ReplicaSets are neither cached nor read at other times. The permission is optional.
+// readRunningTemplates returns the templates of the Deployment's ReplicaSets that have Pods, without their
+// pod-template-hash label, in descending order of Ready Pods. The templates matter only during a rollout, so
+// ReplicaSets are neither cached nor read at other times. A ReplicaSet that the manager is not permitted to read is
+// skipped.
 func readRunningTemplates(ctx context.Context, live client.Reader, d *appsv1.Deployment, pods []*corev1.Pod) ([]corev1.PodTemplateSpec, error) {
 	if d == nil || d.Status.ObservedGeneration == d.Generation && d.Status.UpdatedReplicas >= d.Status.Replicas {
 		return nil, nil

@@ -22,7 +22,7 @@ var (
 // Selector returns the label selector that the cache uses for obj's kind. For the kinds that Gangway creates, it
 // selects objects with Gangway's labels. For kinds that other clients create, such as Gateways, it selects everything.
 func Selector(obj runtime.Object) labels.Selector {
-	// A gang that holds quota is created by its scheduler, without Gangway's labels.
+	// A gang that holds quota, such as a Kueue Workload, is created by its scheduler, without Gangway's labels.
 	if schedulers.IsGang(obj) && !schedulers.HoldsQuota(obj) {
 		return hasModelServingLabel
 	}

@@ -178,8 +178,8 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 	}
 }
 
-// RecordRecoveries counts the recoveries of failed ServingGroups and role replicas that after records and before does
-// not.
+// RecordRecoveries compares a ModelServing's recovery records from before and after a status update, and counts the new
+// recoveries of failed ServingGroups and role replicas.
 func RecordRecoveries(ms *workloadv1alpha1.ModelServing, before, after []workloadv1alpha1.RecoveryStatus) {
 	type unit struct{ group, roleID string }
 	known := make(map[unit]workloadv1alpha1.RecoveryStatus, len(before))
