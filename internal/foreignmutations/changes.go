@@ -66,8 +66,8 @@ func (c *HarmfulChange) Error() string {
 	return fmt.Sprintf("an admission webhook or policy changes %s of %s %q, which only works with the value that Gangway sets; exclude the object from that webhook or policy", c.Field, c.Kind, c.Name)
 }
 
-// essentialFields lists, by kind, the fields for which every sent value must also be stored. A path can pass through
-// lists, and a policy may add items to those lists.
+// essentialFields lists, by kind, the fields for which every sent value must also be stored, or the object does not
+// work. A path can pass through lists, and an admission policy may add items to those lists.
 var essentialFields = map[string][]string{
 	"Service":             {"spec.selector", "spec.ports.port", "spec.publishNotReadyAddresses"},
 	"HTTPRoute":           {"spec.parentRefs.name", "spec.parentRefs.namespace", "spec.parentRefs.sectionName", "spec.hostnames", "spec.rules.backendRefs.name", "spec.rules.backendRefs.port"},
@@ -77,8 +77,8 @@ var essentialFields = map[string][]string{
 	"PodDisruptionBudget": {"spec.selector"},
 }
 
-// protectedPrefixes lists, by kind, the path prefixes under which admission must not change or remove any value that
-// was sent.
+// protectedPrefixes lists, by kind, the field path prefixes under which it is a HarmfulChange for admission to change
+// or remove any value that was sent.
 var protectedPrefixes = map[string][]string{
 	"Secret": {"data."},
 	"Pod": {

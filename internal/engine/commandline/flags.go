@@ -81,7 +81,7 @@ func (c Command) List(flag Flag) (values []string) {
 	return values
 }
 
-// Integer parses a 32-bit integer. Like Python, it accepts surrounding spaces and underscores.
+// Integer parses a 32-bit integer. Like Python, it accepts spaces around the number and underscores between its digits.
 func Integer(text string) (n int64, valid bool) {
 	n, err := strconv.ParseInt(strings.ReplaceAll(strings.TrimSpace(text), "_", ""), 10, 32)
 	return n, err == nil

@@ -46,8 +46,8 @@ type pairResult struct {
 }
 
 // New returns the Rule for the revisions with the given hashes. get loads a revision, and returns nil if it no longer
-// exists. get is called only to compare servers of different revisions. It is called for revisions other than those two
-// only if the weights have changed.
+// exists. get is called only to compare servers of different revisions. It is called for other revisions only if those
+// two revisions do not prove the servers compatible, such as after the weights have changed.
 func New(hashes []string, get func(hash string) *Revision) *Rule {
 	return &Rule{hashes: slices.Sorted(slices.Values(hashes)), get: get, verdicts: map[[2]Origin]pairResult{}}
 }

@@ -11,8 +11,8 @@ import (
 // Setting is the chart value kueue.enabled, as inferred from a model's status.
 type Setting int
 
-// The setting is unknown for a new model, which has no status yet. It is also unknown for an admitted ModelServing, whose status is
-// the same with every gang scheduler.
+// These are the values of Setting. The setting is unknown for a new model, which has no status yet. It is also unknown
+// for an admitted ModelServing, whose status is the same with every gang scheduler.
 const (
 	SettingUnknown Setting = iota
 	SettingOn

@@ -106,11 +106,12 @@ func (all workloads) holdsBack(r *replica) bool {
 	return w != nil && w.isHeldBack() && !all[w.Name].isClosed
 }
 
-// closeInheritedBackoffs replaces the Workloads that Kueue holds back because of an earlier version, along with their gated Pods.
+// closeInheritedBackoffs marks for replacement the Workloads that Kueue holds back because an earlier version of the
+// model timed out, along with their gated Pods.
 //
-// A replica that waits for such a Workload to be admitted also counts as a new version. With maxUnavailable 0, the rollout does not replace
-// any replica before its surge replica is Ready, and the surge replica is optional, so it is not queued until the required replicas have
-// quota.
+// A replica that waits for such a Workload to be admitted also counts as a new version. With maxUnavailable 0, the
+// rollout does not replace any replica before its surge replica is Ready, and the surge replica is optional, so it is
+// not queued until the required replicas have quota.
 func (all workloads) closeInheritedBackoffs(replicas []*replica) {
 	isBehind := func(r *replica) bool { return r.waits && r.Template != nil && r.current == nil }
 	for _, r := range replicas {

@@ -23,7 +23,8 @@ import (
 // the kubectl plugin all report them with these terms.
 
 const (
-	// ConditionQuotaAtRisk is present while one of the following reasons applies to a model.
+	// ConditionQuotaAtRisk is the model condition that warns that a running replica could lose its Kueue quota. It is
+	// present while one of the following reasons applies.
 	ConditionQuotaAtRisk = "QuotaAtRisk"
 	// ReasonNewQuotaNeeded means that the replacements for some running replicas cannot reuse their quota. The
 	// condition is False if the rollout strategy stops a replica only after its replacement is Ready.
@@ -40,7 +41,8 @@ const (
 	KeepQuota            = "set maxSurge: 1 and maxUnavailable: 0, so that old replicas keep serving until their replacements are Ready"
 )
 
-// WarningOutdatedLabels replaces WarningReleasesQuota if no rollout strategy is safe.
+// WarningOutdatedLabels is the message for ReasonNewQuotaNeeded if running replicas still have the model's previous
+// queue or priority class. It replaces WarningReleasesQuota, because no rollout strategy protects those replicas.
 const WarningOutdatedLabels = "running replicas have an earlier queue or priority, so each must queue again after a crash, a drain or a restart"
 
 // NewQuotaNeeded returns the condition for a model whose replicas will need new quota. stopsFirst is true if its rollout strategy

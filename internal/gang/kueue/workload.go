@@ -44,7 +44,6 @@ type WorkloadList struct {
 	Items []Workload `json:"items"`
 }
 
-// These are the types of a Workload's conditions.
 const (
 	conditionQuotaReserved = "QuotaReserved"
 	conditionAdmitted      = "Admitted"

@@ -19,7 +19,8 @@ type workloads map[string]*occupancy
 type occupancy struct {
 	// observed is nil until Kueue has created the Workload.
 	observed *Workload
-	// staying counts all Pods of the assigned replicas, including missing Pods. leaving counts the existing Pods of other replicas.
+	// staying counts all Pods of the replicas that are assigned to the Workload, including missing Pods. leaving counts
+	// the Pods that are still in the Workload but are not meant to stay, such as the Pods of other replicas.
 	staying, leaving podCounts
 	// expected is the number of Pods that a new main Workload must have, even if some of their replicas cannot be assigned yet.
 	expected int

@@ -9,8 +9,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Volcano creates the PodGroup for a Deployment itself, and does not report on the Pods that the queue is blocking
-// them. For a VLLMService, this file therefore appends that cause to Volcano's message in a copy of the Pod. The
+// Volcano creates the PodGroup for a Deployment itself. If the queue blocks that PodGroup, the Pods' conditions do not
+// say so. For a VLLMService, this file therefore appends that cause to Volcano's message in a copy of the Pod. The
 // model's status and kubectl gangway why read the message from that copy.
 
 func isUnschedulable(c corev1.PodCondition) bool {

@@ -41,7 +41,8 @@ type audience struct{ claim, value string }
 // acceptance describes which credentials from one source a policy accepts as a client.
 type acceptance struct {
 	audiences sets.Set[audience]
-	// allowsUnlisted is true if a credential's holder counts as a client without being listed in any claimValues.
+	// allowsUnlisted is true if the key or token's owner counts as a client without being listed in any client's
+	// claimValues.
 	allowsUnlisted bool
 }
 

@@ -47,7 +47,7 @@ const (
 	StoreUnavailable = "gangway.dev/StoreUnavailable"
 	// UsageAtRisk is True on a TokenPolicy whose usage and budget data can be lost. The condition is absent otherwise.
 	UsageAtRisk = "gangway.dev/UsageAtRisk"
-	// ReasonNoStore is the reason for UsageAtRisk if the Gateway does not use Valkey.
+	// ReasonNoStore is the reason for UsageAtRisk if a policy has a budget and the Gateway does not use Valkey.
 	ReasonNoStore = "NoStore"
 	// ReasonStoreNotPersistent is the reason for UsageAtRisk if Valkey writes its changes neither to disk nor to a
 	// replica.
@@ -80,7 +80,7 @@ const (
 	// and Unknown until a server is running.
 	Slots = "gangway.dev/Slots"
 	// SharedLimitsNote appears in the Accepted message of a TokenPolicy that keeps its limits in Valkey, unless the
-	// policy has the StoreUnavailable condition.
+	// StoreUnavailable condition reports that sharing the limits fails.
 	SharedLimitsNote = "Limits apply across all proxy Pods while the rateLimitStore is available."
 	// StoredUsageNote appears in the Accepted message of a TokenPolicy that keeps usage in Valkey, unless the
 	// StoreUnavailable condition reports that storing usage fails.

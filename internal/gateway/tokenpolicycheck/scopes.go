@@ -66,8 +66,8 @@ func UnlimitedClients(p *gangwayv1alpha1.TokenPolicy, chains [][]*gangwayv1alpha
 	return nil
 }
 
-// limit classifies a limit, from weakest to strongest. A per-user limit counts as backed if there is a per-client limit
-// of the same or a stronger kind.
+// limit classifies a TokenPolicy's limits, from weakest to strongest. UnlimitedClients expects each per-user limit to
+// be accompanied by a per-client limit of the same or a stronger kind.
 type limit int
 
 const (
