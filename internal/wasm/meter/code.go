@@ -78,7 +78,6 @@ func (r *rewriter) code() {
 	r.emit(body...)
 }
 
-// constant copies a constant expression.
 func (r *rewriter) constant() {
 	for len(r.in) > 0 && r.in[0] != opEnd {
 		r.instruction()

@@ -32,7 +32,7 @@ const PrefixOfSecret = "GANGWAY_SECRET_"
 type Task string
 
 const (
-	// ToPVC downloads to a dedicated PersistentVolumeClaim.
+	// ToPVC downloads to a PersistentVolumeClaim.
 	ToPVC Task = ""
 	// ToNode downloads to a directory on the node, and leaves 15% of that disk free.
 	ToNode Task = "ToNode"

@@ -76,7 +76,9 @@ func weightBelow(own []corev1.PreferredSchedulingTerm) int32 {
 	return weight
 }
 
-// RemovePreference removes the node affinity that PreferNodes added, so that the Pod can be used as a template.
+// RemovePreference removes the node affinity that PreferNodes added, so that the Pod can be used as a template. It
+// recognizes those terms by their form, so it also removes a user's preferred term that has only a single matchFields
+// requirement.
 func RemovePreference(pod *corev1.PodSpec) {
 	if Of(pod) == nil || pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
 		return

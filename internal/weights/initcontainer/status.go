@@ -59,9 +59,10 @@ func HasFiles(pod *corev1.Pod) bool {
 }
 
 // AfterDownload returns the time from which a Pod's deadline counts: the later of start and the end of the weights
-// download, which is now while the download runs. A download can take longer than any deadline for loading a model, and
-// a new Pod would have to download again. The download itself needs no deadline, because the script exits when it stops
-// receiving data.
+// download. A running download counts as ending now, unless it is a retry that has run for less than minRetryDuration.
+//
+// A download can take longer than any deadline for loading a model, and a new Pod would have to download again. The
+// download itself needs no deadline, because the script exits when it stops receiving data.
 func AfterDownload(pod *corev1.Pod, start, now time.Time) time.Time {
 	var end time.Time
 	switch c := Status(pod); {

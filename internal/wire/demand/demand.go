@@ -32,7 +32,8 @@ type Settings struct {
 	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
 	// WaitsForQuota is true if the model has no server because Kueue has not admitted its Pods.
 	WaitsForQuota bool `json:"waitsForQuota,omitzero"`
-	// RetryAfter is the retry delay to suggest to clients. It is set if the model's wait for GPUs is known to be long.
+	// RetryAfter is the retry delay to suggest to clients. It is set if the model's wait, for other models' GPUs or for
+	// Kueue, is known to be long.
 	RetryAfter time.Duration `json:"retryAfter,omitzero"`
 	// FailsToStart is true if the model failed to start after it was swapped in.
 	FailsToStart bool `json:"failsToStart,omitzero"`

@@ -3,8 +3,8 @@ package demand
 import "math"
 
 const (
-	// detectionIntervals is the number of Intervals after which a level adopts a new value, if the samples exceed its
-	// tolerance by as much as the expected noise.
+	// detectionIntervals sets how quickly a smoothed count follows a change. If the samples exceed the count's
+	// tolerance by as much as the expected noise, the count adopts the new value after this many Intervals.
 	detectionIntervals = 4
 	// constantSamples is the number of consecutive samples near the same whole number after which a level adopts that
 	// number, however small the change.
@@ -60,7 +60,7 @@ type level struct {
 	constant, same int
 }
 
-// tolerance returns how far the true count can stay from a level's value without causing an update.
+// tolerance returns how far the true count can be from a smoothed value without causing an update.
 func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 
 func (l *level) add(sample float64) int {

@@ -29,8 +29,8 @@ type Tracker struct {
 type Status struct {
 	// State is Active, Unknown or Idle.
 	State string
-	// Use is the model's activity for model swapping, and is empty if the model has no yieldSeconds. Since is the time
-	// to pass to Use.Since.
+	// Use is the model's activity for model swapping, and is empty if the model has no yieldSeconds. Since is when
+	// requests began to wait or when the last request ended, and is zero if the Use has no such time.
 	Use   Use
 	Since time.Time
 }

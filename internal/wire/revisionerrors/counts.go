@@ -69,7 +69,8 @@ func (s Sample) hasFailedOnBothVersions() bool {
 	return s.FailedOnBoth > 0 || s.New.Contradictions > 0 && s.Old.Contradictions > 0
 }
 
-// repeats returns a Sample that contains only each revision's one-sided failures after its first.
+// repeats returns a Sample that contains only each revision's repeated failures: its Contradictions (requests that
+// failed there and then succeeded on another Pod) minus the first.
 func (s Sample) repeats() Sample {
 	return Sample{New: Counts{Contradictions: max(0, s.New.Contradictions-1)}, Old: Counts{Contradictions: max(0, s.Old.Contradictions-1)}}
 }

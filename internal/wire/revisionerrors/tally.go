@@ -126,11 +126,11 @@ func (t *Tally) expire(now time.Time) {
 }
 
 // Report returns the Evidence to send to the control plane. Every change causes a write to the API server, so the
-// result is nil while there are no one-sided failures, and is updated only when a count has changed by more than a
-// tenth.
+// result is nil while no request has failed on one Pod and then succeeded on another, and is updated only when a count
+// has changed by more than a tenth.
 //
-// A failure on the old revision also starts a report. Otherwise the sum would include only the proxy Pods in which the
-// new revision has had bad luck.
+// Such a failure on the old revision also starts a report. Otherwise the sum would include only the proxy Pods in which
+// the new revision has had bad luck.
 func (t *Tally) Report(now time.Time) *Evidence {
 	t.mu.Lock()
 	defer t.mu.Unlock()

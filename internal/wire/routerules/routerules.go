@@ -11,7 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
-// These are the HTTPRoute annotations that relax or tighten the Rules, each followed by its non-default value.
+// These are the HTTPRoute annotations that relax or tighten the Rules. Each annotation's key is followed by the value
+// that changes the default.
 const (
 	AnnotationOperatorPaths  = "gangway.dev/operator-paths"
 	Open                     = "Open"
@@ -65,8 +66,8 @@ func (r Rules) Encode() string {
 	return string(text)
 }
 
-// Decode parses the route rules that the ID of a filter reference contains. It returns false for a policy's filter,
-// which has none.
+// Decode parses the Rules in the ID of a filter reference. It returns false if the ID does not contain Rules, as in a
+// reference to a policy's filter.
 func Decode(id string) (r Rules, ok bool) {
 	text, ok := strings.CutPrefix(id, Filter+"/")
 	return r, ok && json.Unmarshal([]byte(text), &r) == nil

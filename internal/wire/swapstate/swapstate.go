@@ -105,8 +105,9 @@ type State struct {
 	// Withholds tells the manager to withhold the model's additional replicas that are not scheduled yet, and to
 	// postpone moving replicas, so that they do not take the capacity that another model's first replica needs.
 	Withholds bool `json:"withholds,omitzero"`
-	// StandbyNeeded is when a waiting model claimed the capacity of this model's standby replicas. It tells the manager to delete
-	// those replicas, and stays set until they are gone.
+	// StandbyNeeded is when a waiting model claimed the capacity of this model's standby replicas (replicas that still
+	// run on a node that is due to be terminated, while their replacements serve). It tells the manager to delete those
+	// replicas, and stays set until they are gone.
 	StandbyNeeded time.Time `json:"standbyNeeded,omitzero"`
 	// ExcludedNodes lists the nodes that the model's new Pods must not use, because it has failed to start there. It is set only
 	// until the model's first replica is scheduled. The names are separated by commas, so that a State stays comparable.
