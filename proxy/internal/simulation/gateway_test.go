@@ -143,7 +143,7 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 		MaxConnections:   s.MaxConnections,
 	}
 	if s.KeepsUsage {
-		options.Registry = metrics.Registry // These scenarios need all metrics, but do not gather them in each step.
+		options.Registry = metrics.Registry // Scenarios with KeepsUsage need all metrics. That is affordable, because they do not gather the metrics in each step.
 		options.AccessLog = proxy.NewAccessLog(&w.log)
 		t.Cleanup(options.AccessLog.Close)
 	}

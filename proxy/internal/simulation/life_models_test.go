@@ -16,8 +16,9 @@ const aliasName, canaryName, spareName, retiredName = "assistant", "canary", "sp
 // for all calls.
 const enginesForOutage = 4
 
-// shareAlias adds a canary model that shares an alias with the first model. The canary suffers the same failures as the
-// first model, except that its new version works and it does not lose a worker.
+// shareAlias adds a canary model that shares an alias with the first model. The canary gets the first model's freezes,
+// connection resets and rollout, but its new version works and it does not lose a worker. An outage takes down only one
+// of the two models.
 func shareAlias(s *setup, random *rand.Rand) {
 	s.Alias, s.SharesAlias, s.Weight = aliasName, true, 60
 	canary := s.addModel(canaryName)

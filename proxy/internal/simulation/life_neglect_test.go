@@ -74,7 +74,7 @@ func (n *neglect) watch(deployments []*deployment, now time.Duration) {
 }
 
 // watchDataPlanes records the requests that have waited too long in a proxy Pod while some server was empty. d must be
-// the deployment that has the clients.
+// the first model's deployment, which tracks the clients' requests for all models on its host.
 func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Duration) {
 	usage := d.usage()
 	for _, r := range d.requests {

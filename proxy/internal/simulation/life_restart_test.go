@@ -36,7 +36,6 @@ type proxyPod struct {
 	hasStopped *atomic.Bool
 }
 
-// restart is the state of the Gateway's rolling restart.
 type restart struct {
 	// starting is the new Pod that does not receive requests yet, or nil. isReady is true once that Pod is Ready.
 	starting *dataPlane

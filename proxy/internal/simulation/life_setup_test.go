@@ -140,8 +140,8 @@ type record struct {
 // not checked.
 func (l life) run(t *testing.T) *record { return l.runAndThen(t, func(*record, *testing.T) {}) }
 
-// runAndThen runs the test case until the ordinary clients' calls have ended or are considered to hang. It then
-// disconnects all clients, and calls then while the simulation is still running.
+// runAndThen runs the test case until the ordinary clients' calls have ended or are considered to hang. Next, it
+// disconnects all clients, and calls the function then while the simulation is still running.
 func (l life) runAndThen(t *testing.T, then func(*record, *testing.T)) *record {
 	r := &record{setup: l.setup(), neglect: newNeglect(), aliasMembersWereServing: map[time.Duration]bool{}, oldVacancies: map[time.Duration]vacancy{}}
 	r.lastRouted, r.wasBusy = map[string]time.Duration{}, map[serverStep]bool{}

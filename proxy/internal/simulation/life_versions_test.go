@@ -85,8 +85,9 @@ func (ck *checker) onlyBadVersionsAreBlamed() {
 	}
 }
 
-// badVersionsAreHeld checks that a rollout is held once the new version has failed three times the minimum number of
-// requests that a hold requires. The last requests do not count, because they are reported too late.
+// badVersionsAreHeld checks that a rollout is held once there is plenty of evidence against the new version: three
+// times as many failed requests as a hold requires at least. The last requests of a run do not count, because they are
+// reported too late.
 func (ck *checker) badVersionsAreHeld() {
 	const plenty = 15
 	newVersionFailures := slices.DeleteFunc(slices.Collect(ck.requests), func(r *request) bool {

@@ -42,7 +42,6 @@ func (c *call) listOfPrompts() []string {
 	return prompts
 }
 
-// messages returns the messages of a chat request.
 func (c *call) messages() (messages []object) {
 	if c.SystemBytes > 0 {
 		messages = append(messages, object{"role": "system", "content": text(c.Name, c.SystemBytes)})

@@ -190,8 +190,9 @@ type client struct {
 
 	// From and Until limit when the client begins calls. The default is the whole scenario.
 	From, Until time.Duration
-	// The client begins AtOnce calls when it starts, or runs Workers that each make one call after another, or begins
-	// PerSecond calls each second regardless of the responses.
+	// The client begins AtOnce calls when it starts, and PerSecond calls each second regardless of the responses. Each
+	// of its Workers makes one call after another, so that at least that many calls are open. These fields can be
+	// combined.
 	AtOnce, Workers int
 	PerSecond       float64
 	// AtRandom makes calls arrive at random with a mean rate of PerSecond, as calls from independent users do.
@@ -242,8 +243,8 @@ type client struct {
 
 	// Timeout is how long the client waits before it gives up on a request. Zero means no timeout.
 	Timeout time.Duration
-	// IdleTimeout is how long the client waits for the next byte. If it is set, the client also retries as OpenAI's
-	// SDKs do, and obeys the same response headers.
+	// IdleTimeout is how long the client waits for the next byte. If it is set, the client also retries only the
+	// statuses that OpenAI's SDKs retry, and obeys the headers Retry-After and X-Should-Retry as they do.
 	IdleTimeout time.Duration
 	Retries     int
 	// StopShare is the fraction of calls that a user cancels, after a random time of up to StopWithin. These calls are

@@ -38,7 +38,8 @@ type rolloutHold struct {
 	// from heldSince on.
 	evidence  *revisionerrors.Evidence
 	heldSince time.Duration
-	// isBlamed is true if a proxy Pod has reported any failure of new Pods only.
+	// isBlamed is true if a proxy Pod has reported any request that failed on the new version and then succeeded on the
+	// old version.
 	isBlamed bool
 	// isLifted is true once the hold is lifted, as with holdRolloutOn: Never.
 	isLifted bool
