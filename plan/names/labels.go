@@ -31,7 +31,8 @@ const (
 	EntryValue = "true"
 )
 
-// Labels that Gangway adds to and removes from running entry Pods. Their value is "true".
+// Labels that Gangway adds to and removes from running entry Pods. Their value is "true", except as noted for
+// LabelServing.
 const (
 	// LabelServing marks the Pods that receive requests, in models with a gatewayRef. The route's Service selects by
 	// this label. On the prefill servers of gatewayRef.prefillDecode, its value is "prefill".

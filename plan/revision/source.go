@@ -112,7 +112,7 @@ func isRejected(ms *workloadv1alpha1.ModelServing) bool {
 func (s source) recordOn(rev *appsv1.ControllerRevision) *appsv1.ControllerRevision {
 	stored, context := storedSource(rev), contextOf(s.spec)
 	if stored != nil && rev.Annotations[annotationSourceHash] == s.hash {
-		return rev // An upgrade alone must not cause a write. Without the context annotation, the stored source is used in place of an equivalent one.
+		return rev // An upgrade alone must not cause a write. If the context annotation is missing, lastSource uses the source in the revision's data, which is equivalent.
 	}
 	if context == contextOf(stored) {
 		context = ""

@@ -58,8 +58,8 @@ func Step(units []Unit, minAvailable int) []int {
 
 // Surge returns how many surge units (ServingGroups or role replicas) should exist in addition to the desired replicas.
 // current is the present number of surge units, and outdated is the number of units to replace. complete is true once
-// all replicas are updated and available. The surge units are kept until then, because an earlier scale-down could
-// remove a unit that is being replaced instead.
+// all replicas are updated and available. The surge units are kept until then, because a scale-down before that point
+// could remove a unit that is being replaced instead of a surge unit.
 func Surge(current, maxSurge, outdated int, paused, complete bool) int {
 	switch {
 	case complete:

@@ -46,8 +46,9 @@ func previousStateOf(tenure Tenure, record *hostownership.Record, observed []met
 	return previous
 }
 
-// routedNames returns the model names that the object's HTTPRoute currently matches. It returns nil unless the object
-// owns that route, and the route is on the host and listener of the gatewayRef.
+// routedNames returns the model names that the object's HTTPRoute currently matches, with hostownership.Default for a
+// match on all models. It returns nil unless the object owns that route, and the route is on the host and listener of
+// the gatewayRef.
 func routedNames(in Input) (names []string) {
 	if !in.ownsRoute() {
 		return nil
@@ -112,7 +113,8 @@ func allocateHost(in Input, listener *gatewayv1.Listener) (got hostownership.All
 		}
 	}
 	slices.SortStableFunc(claims, compareAge)
-	// Claims that a caller built itself do not say which names they already hold, so only their order can decide.
+	// A Claim that was not built by Input.Claim does not say which names it already holds. If there is such a Claim,
+	// only the order of the claims decides.
 	hasPreviousStates := !slices.ContainsFunc(claims, func(c Claim) bool { return c.previous == nil })
 	canShare := !ignoresWeights(in)
 	all := make([]hostownership.HostClaim, len(claims))

@@ -128,7 +128,6 @@ func sharedRouteActions(in Input, got hostownership.Allocation) ([]action.Action
 	return routeActions(in)
 }
 
-// notReady returns an Output with RouteReady False.
 func notReady(in Input, reason, message string, retry time.Duration, writes ...[]action.Action) Output {
 	return output(in, routeReady(metav1.ConditionFalse, reason, message), retry, writes...)
 }

@@ -46,7 +46,6 @@ func Decide(units []Unit, replicas int) (add, remove []int) {
 	return nil, firstToRemove(units, len(units)-replicas)
 }
 
-// lowestFree returns the n lowest free ordinals.
 func lowestFree(units []Unit, n int) []int {
 	if n <= 0 {
 		return nil

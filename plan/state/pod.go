@@ -126,7 +126,6 @@ func (p *Pod) GroupSize() int {
 	return 0
 }
 
-// later returns the later of two times.
 func later(a, b metav1.Time) metav1.Time {
 	if a.Before(&b) {
 		return b

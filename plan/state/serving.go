@@ -13,7 +13,8 @@ import (
 // Three terms describe a model's health:
 //
 //   - A role replica is fully Ready if its entry Pod and all of its workers are Ready and not terminating. The manual
-//     calls this state complete, and exported names here call it whole.
+//     calls this state complete. Here, it is Replica.Available or "whole", as in IsWhole, whereas Replica.Complete only
+//     means that the Pods exist.
 //   - A ServingGroup is serving if it has a fully Ready replica of every role that it needs. With prefill and decode
 //     roles, two of these replicas must be a compatible pair.
 //   - A ServingGroup is available if all of its wanted role replicas are fully Ready.

@@ -198,7 +198,8 @@ func (r *report) progressing(found *podproblem.Problem, update metav1.Condition)
 	}
 }
 
-// isNamedBy reports whether the UpdateInProgress condition of an active rollout already describes a lasting problem; see obstacle.
+// isNamedBy reports whether update, the UpdateInProgress condition of an active rollout, already describes the problem
+// found, so that the Ready condition need not repeat it. See obstacle for the messages.
 func isNamedBy(update metav1.Condition, found *podproblem.Problem) bool {
 	return update.Reason == workloadv1alpha1.ReasonRolloutStalled || found.Cause == podproblem.QueueRefusal && !found.HasPendingRecovery
 }

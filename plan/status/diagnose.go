@@ -34,8 +34,8 @@ func (d *diagnoser) requeueAt(t time.Time) {
 // check looks for one kind of problem in a group. It returns nil if the group does not have that problem.
 type check func(*diagnoser, *Group) *podproblem.Problem
 
-// checks lists the diagnoses, beginning with the most specific. The status reports the first check that finds a
-// problem, for the affected group with the lowest ordinal.
+// checks lists the checks that explain why a group is unavailable, beginning with the most specific. The status reports
+// the first check that finds a problem, for the affected group with the lowest ordinal.
 var checks = []check{
 	(*diagnoser).lacksWeights,
 	(*diagnoser).queueRejects,
@@ -132,7 +132,8 @@ func (d *diagnoser) withheld(g *Group) *podproblem.Problem {
 	}
 }
 
-// eachPod returns a check that applies checkPod to each Pod in a group that is neither Ready nor being deleted.
+// eachPod returns a check that applies checkPod to a group's Pods, and reports the first problem. It skips Pods that
+// are Ready or being deleted.
 func eachPod(checkPod func(*state.Pod) *podproblem.Problem) check {
 	return func(_ *diagnoser, g *Group) *podproblem.Problem {
 		for _, r := range g.Replicas {
@@ -232,8 +233,8 @@ func creating(_ *diagnoser, g *Group) *podproblem.Problem {
 	}
 }
 
-// describeTermination returns the end of a sentence about a Pod that Gangway is deleting from a group: the Pod is
-// either waiting for open requests or terminating.
+// describeTermination returns the end of a status message about a Pod that Gangway is deleting from a group. The text
+// says either that the Pod is waiting for open requests, or that it is terminating.
 func (d *diagnoser) describeTermination(g *Group) string {
 	if facts.IsAwaited(d.Base.OpenRequests, g.Name) {
 		return "is waiting for its ServingGroup's open requests to finish"

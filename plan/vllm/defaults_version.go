@@ -27,7 +27,8 @@ type defaultsVersion int32
 const (
 	// defaultsInitial is the set of defaults in Gangway 0.1.0.
 	defaultsInitial defaultsVersion = iota
-	// defaultsDrain adds a delay that lets open requests finish when a Pod terminates.
+	// defaultsDrain lets open requests finish when a Pod terminates, through vLLM's shutdown timeout or, if vLLM may
+	// not support that, a longer sleep before SIGTERM.
 	defaultsDrain
 	// defaultsStart adds shared memory and writable directories, and avoids the deprecated --model flag.
 	defaultsStart

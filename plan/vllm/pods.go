@@ -57,8 +57,8 @@ func finishedPods(s Snapshot) []*corev1.Pod {
 	return finished
 }
 
-// diagnosePods explains why replicas are not Ready. It reports a finished Pod only if the other Pods show no problem,
-// as before its replacement exists.
+// diagnosePods explains why replicas are not Ready. It reports the newest finished Pod only if the other Pods show no
+// problem, for example because its replacement does not exist yet.
 func diagnosePods(s Snapshot) (reason, message string, transient bool) {
 	reason, message, transient = diagnoseCurrentPods(s)
 	if finished := finishedPods(s); reason == "" && len(finished) > 0 {
@@ -70,10 +70,10 @@ func diagnosePods(s Snapshot) (reason, message string, transient bool) {
 // contextTooLong is part of the error with which vLLM exits if --max-model-len exceeds the model's context window.
 const contextTooLong = "is greater than the derived max_model_len"
 
-// diagnoseCurrentPods returns the first problem among the Pods that have not finished. If vLLM exits because the
-// context window is too long, it names the field to change. Users do not expect that error, because a default causes
-// it: most embedding models have a shorter context window. Gangway's advice comes first, because following vLLM's
-// advice leads to wrong responses.
+// diagnoseCurrentPods returns the first problem among the Pods that have not finished. If vLLM exits because
+// engineArgs.maxModelLen exceeds the model's context window, the message names that field. Users do not expect this
+// error, because the field's default causes it: the default is too large for most embedding models. Gangway's advice
+// comes first, because following vLLM's advice leads to wrong responses.
 func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
 	pods := currentPods(s)
 	if why := s.admission.why; why != nil {

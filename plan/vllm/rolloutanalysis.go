@@ -46,7 +46,8 @@ func analyzedRevisions(s Snapshot, now time.Time) []rolloutanalysis.Entry {
 	if open != nil && analyzer.Compares() && len(rolloutanalysis.Suspects([]rolloutanalysis.Entry{*open}, deployed)) > 0 {
 		return append(failed, *open)
 	}
-	// Pods that fail requests are not used as a baseline, because a return to an earlier manifest could then be blamed.
+	// Pods that fail requests are not used as a baseline. Otherwise, a return to an earlier manifest could be blamed
+	// for the failures.
 	if !analyzer.Compares() || len(byReplicaSet(slices.DeleteFunc(pods, belongsTo(failed...)))) < 2 {
 		return failed
 	}

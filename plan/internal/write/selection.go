@@ -20,12 +20,13 @@ import (
 type Selection struct {
 	// serving maps each Pod that receives requests to its value of names.LabelServing.
 	serving map[*state.Pod]string
-	// replaced lists the role replicas whose node is being terminated and whose replacement is serving. standby maps
-	// the entry Pods of those that still work to the value of names.LabelServing that they would otherwise have.
+	// replaced lists the role replicas whose node is being terminated and whose replacement is serving. standby holds
+	// the entry Pods of the replaced replicas that still work, each with the value of names.LabelServing that it would
+	// otherwise have.
 	replaced []*state.Replica
 	standby  map[*state.Pod]string
-	// counted holds the one Pod of each group by which an autoscaler counts the groups. It is nil while role replica 0
-	// of every group has that job.
+	// counted holds one Pod from each group, so that an autoscaler can count the groups. It is nil while every group
+	// can be counted by its role replica 0.
 	counted map[*state.Pod]bool
 	// joining is true if some of the serving Pods do not have their label yet. renamed is true if some of them belong
 	// to the role under its earlier name.

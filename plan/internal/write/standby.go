@@ -13,10 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A replica on a terminating node is kept unless it blocks something (../target/standby.go). If nothing evicts it, its responses
-// are interrupted when the machine stops. It therefore goes on standby while its replacement serves: its entry Pod loses the serving
-// label, as in any drain, and gets podreport.AnnotationStandby. Every plan decides this again, so the replica receives requests again
-// as soon as the taint is removed or the replacement fails.
+// A replica on a terminating node is kept unless it blocks something (see ../target/standby.go). If nothing evicts the
+// replica, its responses are interrupted when the machine stops. The replica therefore goes on standby while its
+// replacement serves: its entry Pod loses the serving label, as in any drain, and gets podreport.AnnotationStandby.
+// Every plan decides this again, so the replica receives requests again as soon as the node's taint is removed or the
+// replacement fails.
 
 func isStandby(p *state.Pod) bool { return p.Annotations[podreport.AnnotationStandby] != "" }
 

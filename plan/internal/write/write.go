@@ -276,8 +276,8 @@ func (w *writer) createPods(r *target.Replica) {
 	if !w.o.GetsPods(w.g, r) {
 		return
 	}
-	// A reserved name could still be hit by an admitted eviction. GetsPods does not check for that, because Pods that
-	// are only waiting for their names must keep their quota.
+	// A missing Pod's name is reserved while an admitted eviction could still delete a new Pod with that name. GetsPods
+	// does not check for that, because Pods that are only waiting for their names must keep their quota.
 	reserved, _ := w.o.ReservedNames(w.g.Ordinal, r.ID)
 	if len(reserved) > 0 {
 		return
