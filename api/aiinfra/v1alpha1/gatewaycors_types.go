@@ -35,7 +35,8 @@ type GatewayCORS struct {
 	AllowHeaders []string `json:"allowHeaders,omitempty"`
 
 	// ExposeHeaders lists the response headers that web pages can read.
-	// Default: all headers, or only `X-Request-Id` and the rate limit headers if `allowCredentials` is `true`.
+	// Default: all headers, or only `X-Request-Id` and the retry and rate limit headers if `allowCredentials` is
+	// `true`.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:example={"Retry-After"}

@@ -30,7 +30,7 @@ const (
 	ReasonReplicasReady = "ReplicasReady"
 	// ReasonReplicasNotReady means that some replicas are not Ready yet.
 	ReasonReplicasNotReady = "ReplicasNotReady"
-	// ReasonScaledToZero means that the desired number of replicas is 0 and no Pods exist.
+	// ReasonScaledToZero means that the desired number of replicas is 0. Pods may still be terminating.
 	ReasonScaledToZero = "ScaledToZero"
 	// ReasonDeploymentProgressing means that the Deployment is being created or rolled out.
 	ReasonDeploymentProgressing = "DeploymentProgressing"

@@ -1,7 +1,8 @@
 package v1alpha1
 
 // ConditionReady is True on a RoleScalingAdapter when the ModelServing's spec sets the role to the desired number of
-// replicas. The ModelServing's own conditions report whether the role's Pods are available.
+// replicas. The ModelServing's own conditions report whether the role's Pods are available. ModelAutoscalers also use
+// this condition type.
 const ConditionReady = "Ready"
 
 // Reasons for a RoleScalingAdapter's Ready condition.

@@ -40,8 +40,9 @@ const (
 const (
 	// ReasonAllGroupsAvailable means that all desired ServingGroups are available.
 	ReasonAllGroupsAvailable = "AllGroupsAvailable"
-	// ReasonScaledToZero means that the desired number of ServingGroups is 0 and none exists. On the UpdateInProgress
-	// condition, it means that the rollout is suspended until there are replicas to update.
+	// ReasonScaledToZero means that the desired number of ServingGroups is 0. The Ready and Progressing conditions use
+	// this reason only once no Pods are left. On the UpdateInProgress condition, it means that the rollout is suspended
+	// until there are replicas to update.
 	ReasonScaledToZero = "ScaledToZero"
 	// ReasonGroupsCreating means that ServingGroups or role replicas are being created or deleted.
 	ReasonGroupsCreating = "GroupsCreating"
@@ -112,8 +113,8 @@ const (
 	ReasonNewPodFails = "NewPodFails"
 	// ReasonUpToDate means that no ServingGroup is waiting to be updated.
 	ReasonUpToDate = "UpToDate"
-	// ReasonInvalidSpec means that the spec is invalid. An invalid spec can be stored while the validating webhook is
-	// not in use.
+	// ReasonInvalidSpec means that the spec is invalid, or that the manager does not have enough memory for the model's
+	// Pods. An invalid spec can be stored while the validating webhook is not in use.
 	ReasonInvalidSpec = "InvalidSpec"
 	// ReasonRouteNotReady means that the ServingGroups are available, but the route is not ready.
 	ReasonRouteNotReady = "RouteNotReady"

@@ -99,8 +99,8 @@ type ModelServingStatus struct {
 	// +listMapKey=name
 	Roles []RoleStatus `json:"roles,omitempty"`
 
-	// Recoveries lists the ServingGroups and role replicas that Gangway recreated after a failure. An entry remains until
-	// the backoff period ends and the replica is available.
+	// Recoveries lists the ServingGroups and role replicas that Gangway recreated after a failure. An entry remains
+	// until the replica has been Ready for 10 minutes.
 	// +optional
 	// +listType=atomic
 	Recoveries []RecoveryStatus `json:"recoveries,omitempty"`
@@ -163,7 +163,8 @@ type ModelServingStatus struct {
 	Drains []DrainStatus `json:"drains,omitempty"`
 
 	// StandIns lists the replacement ServingGroups and role replicas that use a different ordinal than the original.
-	// Gangway creates these replacements when a node is drained or disrupted, or when a Pod cannot terminate.
+	// Gangway creates these replacements when a node is drained or disrupted, an engine keeps failing to start, or a
+	// Pod cannot terminate.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +listType=atomic
@@ -344,7 +345,7 @@ type RecoveryStatus struct {
 	Count int32 `json:"count"`
 
 	// LastRecoveryTime is when the replica was last recreated and its backoff began. The backoff starts at 10 seconds
-	// and doubles with each recovery after the second, up to 5 minutes.
+	// and doubles with each further recovery, up to 5 minutes.
 	LastRecoveryTime metav1.Time `json:"lastRecoveryTime"`
 
 	// ProgressingSince is when Gangway first recreated the role replica after one of its Pods became unready.

@@ -118,8 +118,8 @@ const (
 	RecoverServingGroup RecoveryPolicy = "ServingGroupRecreate"
 	// RecoverRole recreates the role replica (the entry Pod and its worker Pods) that contains the failed Pod.
 	RecoverRole RecoveryPolicy = "RoleRecreate"
-	// RecoverNone leaves container restarts to the kubelet. Gangway replaces only Pods that were deleted or are in the
-	// Failed phase.
+	// RecoverNone leaves container restarts to the kubelet. Gangway replaces individual Pods that were deleted, have
+	// terminated, or have a container that will not be restarted.
 	RecoverNone RecoveryPolicy = "None"
 )
 

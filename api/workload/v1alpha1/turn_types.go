@@ -30,7 +30,7 @@ type TurnStatus struct {
 	UrgentReplicas int32 `json:"urgentReplicas,omitempty"`
 }
 
-// WantedReplicas describes one role's desired replicas in one or more ServingGroups.
+// WantedReplicas describes desired replicas of one role that are the same in one or more ServingGroups.
 type WantedReplicas struct {
 	// Groups contains the ordinals of the ServingGroups as comma-separated ranges, such as `0-2,5`.
 	Groups string `json:"groups"`
