@@ -46,8 +46,8 @@ func (m manifest) isServer(p *corev1.Pod) bool {
 	return isOfRole && p.Labels[names.LabelEntry] == names.EntryValue
 }
 
-// endTroubles is the last step of every life. It removes everything that keeps the model from serving, lets all
-// backoffs expire, and checks that the model has fully recovered.
+// endTroubles is the last step of every life without a team. It removes everything that keeps the model from serving,
+// lets all backoffs expire, and checks that the model has fully recovered.
 func (w *world) endTroubles() {
 	w.tell("# All troubles end, and a request comes.")
 	w.activate()

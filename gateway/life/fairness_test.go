@@ -26,9 +26,12 @@ const (
 	// starvationLimit is the longest time for which a model may wait for GPUs whose models are idle from time to time.
 	// It allows for choosing the victims, for one period of their traffic, and for the swap itself.
 	starvationLimit = 3 * time.Minute
-	// confirmationTime is how long a model must stay idle, beyond its yieldSeconds, for both proxy Pods to confirm a pause.
+	// confirmationTime is how long a model must stay idle, beyond its yieldSeconds, for both proxy Pods to confirm that
+	// they are buffering its new requests (a pause).
 	confirmationTime = 3 * reactionTime
-	// maxReservationBackoff is the longest time for which a failed reservation may prevent the next one.
+	// maxReservationBackoff is the longest time for which a failed reservation may prevent the next one. In a
+	// reservation, Gangway buffers an idle model's requests so that its GPUs can go to a waiting model once the other
+	// victims are idle too.
 	maxReservationBackoff = 2 * time.Minute
 	// maxPause is the longest time for which a running model's requests may be buffered, if its holdSeconds allow that.
 	maxPause = yieldTime + time.Minute
@@ -43,7 +46,8 @@ type fairness struct {
 	hadServer bool
 	// busySince is the start of the model's current busy period: the last time at which it was idle or had no server.
 	busySince time.Time
-	// pausableAt is like busySince, but ignores the idle periods that are too short for a pause.
+	// pausableAt is like busySince, but ignores the idle periods that are too short for Gangway to pause the model,
+	// that is, to start buffering its requests.
 	pausableAt time.Time
 	// waitingSince is when the current wait for GPUs began. Short gaps between a client's retries do not end a wait.
 	waitingSince time.Time
@@ -106,7 +110,8 @@ func (m *teamMember) checkStarvation(elapsed time.Duration) {
 		return
 	}
 	m.starvingSince = cmp.Or(m.starvingSince, m.now)
-	// A model that was requested at about the same time may load first. Loading a model that was requested later is no excuse.
+	// A model that was requested at about the same time may load first. The loading time of a model that was requested
+	// later still counts toward starvationLimit.
 	loadsFirst := func(v *teamMember) bool {
 		return v.isLoading() && v.requestedAt.Before(m.starvingSince.Add(time.Minute))
 	}
@@ -192,8 +197,9 @@ func (m *teamMember) checkTimeout(r *request) {
 	}
 }
 
-// couldSwapOutNow reports whether some requested model would fit if a victim and the other idle models were swapped out. A pause
-// at such a moment belongs to an ordinary swap, not to a reservation.
+// couldSwapOutNow reports whether some requested model would fit if victim and the other idle models were swapped out.
+// If so, the victim's requests are being buffered for an ordinary swap, and not to reserve its GPUs until other models
+// become idle.
 func (t *team) couldSwapOutNow(victim *teamMember) bool {
 	idle := t.membersWhere(func(m *teamMember) bool { return m == victim || m.hasFailed() || m.Since(m.busySince) <= lag })
 	return slices.ContainsFunc(t.members, func(m *teamMember) bool { return m != victim && m.wasWanted(lag) && !m.serves() && m.fitsWithout(idle) })

@@ -15,8 +15,8 @@ import (
 )
 
 // checker holds what the invariant checks remember about one model from round to round. It is embedded in world. A new
-// check keeps its state here, updates that state in a method named note..., and reports a violation by calling violate
-// from a method named check....
+// check keeps its state here, and updates that state in a method whose name begins with "note". A method whose name
+// begins with "check" then calls violate to report a violation.
 type checker struct {
 	// requiredNames holds the model names that must stay served: each has been served, and nothing has legitimately
 	// ended it since.

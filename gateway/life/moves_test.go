@@ -37,8 +37,8 @@ type failingReplica struct {
 	neverStarts bool
 	// failedOn holds the nodes on which a Pod of the replica has crashed by itself, and not because its worker did.
 	failedOn sets.Set[string]
-	// needless counts, by Pod name, the crashes since the last move of any replica during which nothing prevented a
-	// move.
+	// needless counts, by Pod name, the crashes that happened although nothing prevented a move. It is cleared when any
+	// replica moves.
 	needless       map[string]int
 	crashes, moves int
 	// earlierMoves is how many of the moves may have been made by an earlier replica with the same name.
@@ -183,7 +183,8 @@ func (w *world) checkMoves() {
 			w.checkMove(replica, record.Moves[n-1].Node)
 		}
 	}
-	// A replacement also takes over if an ordinary recovery deletes the failing replica, which would have released its GPUs anyway.
+	// A replacement replica also takes over if an ordinary recovery deletes the failing replica. That does not count as
+	// a move, because the recovery would have released the GPUs anyway.
 	isNew := func(move workloadv1alpha1.MoveStatus) bool { return move.Time.Time.Equal(w.now) }
 	isRecovered := func(p *corev1.Pod) bool { return w.deletedFor[p.UID] == "Recovery" }
 	if slices.ContainsFunc(w.modelServing().Status.AvoidedNodes, isNew) && !slices.ContainsFunc(w.pods(), isRecovered) {

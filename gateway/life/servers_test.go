@@ -79,7 +79,8 @@ func (w *world) checkServers() {
 	before := slices.DeleteFunc(w.served, func(p *corev1.Pod) bool {
 		// Raising the replica count does not cancel a removal that has begun.
 		wanted, isLeaving := w.wantedAtRemoval[p.UID]
-		// The prefill servers of a replaced ServingGroup leave in a later pass than its decode servers.
+		// The prefill servers of a replaced ServingGroup stop getting requests in a later manager pass than its decode
+		// servers.
 		wasLeaving := isLeaving && (wanted < **m.replicas || w.removalReason(p) == "StandIn")
 		return serverMayLeave.Applies(w.affectedByFailure.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || wasLeaving)
 	})

@@ -19,7 +19,7 @@ import (
 type step struct {
 	name string
 	// weight is the relative frequency with which the generator picks the step, so 0 means that it is never picked at
-	// random. The generator then picks one of arguments.
+	// random. When the generator picks the step, it also picks one of arguments.
 	weight    int
 	arguments []string
 	do        func(w *world, argument string)

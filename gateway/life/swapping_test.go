@@ -85,7 +85,7 @@ func (m *teamMember) requiredVictims() []*teamMember {
 	return m.team.membersWhere(func(other *teamMember) bool { return m.mayDisplace(other) && (other.hasFailed() || other.isSpare()) })
 }
 
-// mayDisplace reports whether another model must be swapped out for m, provided that the other model is idle or has failed.
+// mayDisplace reports whether Gangway is expected to swap out other for m, provided that other is idle or has failed.
 func (m *teamMember) mayDisplace(other *teamMember) bool {
 	switch {
 	case other == m, !other.usesSwapping(), other.outranks(m), m.now.Before(m.excusedUntil):

@@ -88,7 +88,6 @@ func (t *team) member(name string) *teamMember {
 	return nil
 }
 
-// membersWhere returns the team's models for which holds returns true.
 func (t *team) membersWhere(holds func(*teamMember) bool) []*teamMember {
 	return slices.DeleteFunc(slices.Clone(t.members), func(m *teamMember) bool { return !holds(m) })
 }

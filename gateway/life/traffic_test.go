@@ -81,8 +81,9 @@ func (m *teamMember) configureProxies() {
 	}
 }
 
-// hasStaleProxy reports whether the second proxy Pod has yet to start or stop buffering requests. That takes only a short round.
-// A full round would be about as long as a light client's idle period, so a pause could hardly ever be confirmed.
+// hasStaleProxy reports whether the second proxy Pod has yet to start or stop buffering requests. The next round is
+// then a short one. A full round would be about as long as a light client's idle period, so both proxy Pods could
+// hardly ever confirm that they buffer the model's requests.
 func (m *teamMember) hasStaleProxy() bool {
 	return m.proxies[0].settings.HoldsRequests != m.proxies[1].settings.HoldsRequests
 }
