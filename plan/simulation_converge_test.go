@@ -252,7 +252,7 @@ func (sim *simulation) checkConvergedStatus(ms *workloadv1alpha1.ModelServing, u
 	}
 	want := row{ms.Generation, replicas, replicas, "True", "True", "False", update.Name, 0, 0, 0}
 	if ms.Spec.GatewayRef != nil {
-		want.Ready = "False" // The simulation has no Gateway.
+		want.Ready = "False" // The simulation has no Gateway that accepts the model's route.
 	}
 	got := row{
 		ms.Status.ObservedGeneration, ms.Status.Replicas, ms.Status.AvailableReplicas,

@@ -18,7 +18,7 @@ import (
 var (
 	// After an edit or a rollback, a rollout stays within maxUnavailable when it replaces Pods that fail requests,
 	// because they may still serve most requests. Gangway ignores the budget only if the rollout stalls, and then for
-	// one unit at a time (docs/held-rollouts.md).
+	// one group or role replica at a time (docs/held-rollouts.md).
 	exceptUnblocking     = invariantexceptions.New("budget: the unit fails requests, and the rollout that replaces it has stalled")
 	exceptCrashed        = invariantexceptions.New("budget: the unit has crashed, so the rollout takes the place of its recovery")
 	exceptDoomedSurplus  = invariantexceptions.New("budget: a group or its replacement has lost a Pod, so ServingGroupRecreate would delete it anyway")
@@ -205,7 +205,8 @@ func (sim *simulation) hasVanishedPod(p *pass, group int) bool {
 	return false
 }
 
-// crashMemory is how long a crash can count as a failure after its Pod has become Ready again.
+// crashMemory is how long after a crash the planner may still treat it as a failure, even if the Pod has become Ready
+// again.
 const crashMemory = 10 * time.Minute
 
 // hasCrashedUnit reports whether a recent crash may make the recovery policy recreate a Pod.

@@ -74,7 +74,6 @@ func (sim *simulation) editLabel(pod *corev1.Pod, key, value string) {
 	})
 }
 
-// labelPrefix is the prefix of Gangway's labels.
 var labelPrefix = strings.TrimSuffix(names.LabelModelServing, "name")
 
 // isExpectedRevision reports whether a group below the partition may get the given revision when it is recreated. The

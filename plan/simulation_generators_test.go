@@ -30,7 +30,8 @@ type generatorEntry struct {
 	test string
 	// run performs one random run. It returns the script that it played and the first violation.
 	run func(*generator) (script []string, err error)
-	// The test runs one seed for every oneIn seeds of TestSimulation, or for every shortOneIn with -short.
+	// The generator's test runs one seed for every oneIn seeds of TestSimulation (the -seeds flag), or for every
+	// shortOneIn seeds with -short.
 	oneIn, shortOneIn uint64
 	// perRound is the number of seeds that each round of TestSoak runs.
 	perRound uint64

@@ -249,7 +249,7 @@ func runRequeues(g *generator) ([]string, error) {
 		c.do(g.Pick("crash", "crash", "set minimum a 1", "set method InPlace"), g.Pick("run", "crash"))
 		c.do(g.Pick("set image a broken", "set image a broken", "overload"), "run-now")
 		if g.IntN(3) == 0 {
-			c.do("set roleReplicas a 3", "run-now") // The added replicas get their own Workloads.
+			c.do("set roleReplicas a 3", "run-now") // Scale up during the failure, because the added replicas get their own Workloads.
 		}
 		disturb := func() string {
 			if all := c.ownedPods(); len(all) > 0 {

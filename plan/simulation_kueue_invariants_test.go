@@ -52,7 +52,8 @@ func (p *pass) workloads() (all []*kueue.Workload) {
 	return all
 }
 
-// checkSubmitted checks that a new Pod cannot bypass the model's queue, and records what its group needs in order to start.
+// checkSubmitted checks that a new Pod cannot bypass the model's Kueue queue, and records the role replicas that must
+// start together with the Pod.
 func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
 	p := sim.manager.pass
 	queue := p.snapshot.ModelServing.Labels[kueueQueueLabel]

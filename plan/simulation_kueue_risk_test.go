@@ -86,7 +86,8 @@ func (c quietCluster) failOnePod() {
 	groups := c.modelServing().Status.ServingReplicas
 	c.do("sicken "+all[c.g.IntN(len(all))].Name, "run-now")
 	if c.modelServing().Status.ServingReplicas == groups {
-		// The failing replica may count as serving if one of its workers fails, so it is left out.
+		// If the sick Pod is a worker, its entry Pod is still Ready and servingReplicas counts the failing replica, so
+		// subtract one.
 		c.checkReported(c.servingReplicas()-1, "tick 31m", "run-now")
 	}
 }

@@ -64,9 +64,9 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 	}
 }
 
-// endCanary removes the pause and the partitions if the roles are coordinated, or if a prefill/decode group has two
-// sets of weights. In those cases, the other roles correctly wait for the partitioned role forever, so the cluster
-// would not converge.
+// endCanary removes the pause and the partitions if the roles are coordinated or, with RoleRollingUpdate, if a
+// prefill/decode group has two sets of weights. In those cases, the other roles correctly wait for the partitioned role
+// forever, so the cluster would not converge.
 func (sim *simulation) endCanary() {
 	ms := sim.modelServing()
 	isSplit := byRole(&ms.Spec) && hasSplitGroup(ms, sim.ownedPods())

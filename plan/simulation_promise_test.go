@@ -184,7 +184,8 @@ func (sim *simulation) checkGangMinimum(old, updated *schedulingv1beta1.PodGroup
 	scheduled := sim.scheduledReplicas(p.snapshot.Pods, g)
 	for _, now := range updated.Spec.SubGroupPolicy {
 		for _, was := range old.Spec.SubGroupPolicy {
-			// An earlier pass may have recorded the number, and failed to update the PodGroup.
+			// Allow the highest number of replicas that were ever scheduled, because an earlier pass may have recorded
+			// that number and then failed to update the PodGroup.
 			most := max(*was.MinSubGroups, sim.mostScheduled[old.Name+"/"+now.Name])
 			if was.Name == now.Name && scheduled[now.Name] > 0 && *now.MinSubGroups > most {
 				sim.violate("gang minimum of role %s in %s rises to %d, but %d replicas have nodes", now.Name, old.Name, *now.MinSubGroups, scheduled[now.Name])

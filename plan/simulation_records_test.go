@@ -65,7 +65,6 @@ type replicaRecord struct {
 	strandedBy *pass
 }
 
-// roleReplicaPods are the existing Pods of one role replica.
 type roleReplicaPods struct {
 	role    string
 	ordinal int

@@ -72,7 +72,7 @@ func (sim *simulation) observeFailures(p *pass) {
 		sim.failures.excused[pod.UID] = isRemoving(&p.observed.Status, pod) || pod.DeletionTimestamp != nil && sim.failures.excused[pod.UID]
 	}
 	if !semanticallyEqual(p.observed.Status, p.plan.Status) {
-		return // The pass may fail to record what it has seen.
+		return // The pass has not stored its status yet, and may still fail to record the failures that it has seen.
 	}
 	if !podreport.LoadQueryTime(p.plan.Status.Conditions).IsZero() {
 		return // The pass is waiting for a load query and decides nothing. The pending scale-down may remove the failed replica.
@@ -81,7 +81,7 @@ func (sim *simulation) observeFailures(p *pass) {
 		deleted := failed.DeletionTimestamp != nil
 		isIntended := isRemoving(&ms.Status, failed) || isRemoving(&p.plan.Status, failed) || deleted && sim.failures.excused[failed.UID]
 		if (!deleted && failed.Status.Phase != corev1.PodFailed) || isIntended {
-			continue // Gangway is deleting it, or the role replica is not wanted any more.
+			continue // The Pod has not failed, or Gangway itself is deleting it, or its role replica is no longer wanted.
 		}
 		if sim.kueue.history.evictedPods[failed.UID] {
 			continue // Kueue itself deletes all Pods that the eviction affects.

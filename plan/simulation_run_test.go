@@ -99,7 +99,8 @@ func (sim *simulation) lastPlan() string {
 	return render(plan.Compute(sim.manager.snapshot(ms), sim.now))
 }
 
-// repair removes everything that prevents Pods from becoming Ready.
+// repair undoes the failures that prevent Pods from becoming Ready, and ends Kueue's backoffs and deactivations. It
+// leaves the quotas and the GPU limit unchanged.
 func (sim *simulation) repair() {
 	sim.releaseHeldWorkloads()
 	sim.repairFaults()

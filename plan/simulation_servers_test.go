@@ -219,8 +219,9 @@ func (sim *simulation) onlyAwaitsDependency(p *pass, g int, role string) bool {
 	})
 }
 
-// isChargedToGroups reports whether a group will serve only with replicas that are being evicted or have not been Ready for
-// minReadySeconds, and the budget for groups could spare it entirely.
+// isChargedToGroups reports whether the rollout budget for groups covers the loss of group g. That is the case if,
+// after the pass, g serves only with replicas that are being evicted or have not been Ready for minReadySeconds, and
+// enough other groups are stable to stay within maxUnavailable without it.
 func (sim *simulation) isChargedToGroups(p *pass, g int) bool {
 	stable := sim.stableUnits(p, unitPool{}, time.Second, func(pod *corev1.Pod) bool {
 		return isStopping(&p.plan.Status, pod) || sim.isEvicted(p.snapshot.ModelServing, pod)

@@ -88,7 +88,8 @@ func (sim *simulation) checkStandbyReleases(p *pass, isDismissed func(*corev1.Po
 			return groupOf(other) == groupOf(pod) && (!byRole(&ms.Spec) || replicaKeyOf(other) == replicaKeyOf(pod))
 		})
 		isBroken := slices.ContainsFunc(leaving, func(other *corev1.Pod) bool { return !isReady(other) || other.DeletionTimestamp != nil })
-		// A replacement is no longer needed once the original keeps its nodes.
+		// The Pod may belong to a replacement. That replacement is no longer needed if none of the original's nodes has
+		// a termination notice.
 		isUnneeded := len(podsWhere(inPosition, hasNotice)) == len(podsWhere(leaving, hasNotice)) &&
 			slices.ContainsFunc(ms.Status.StandIns, func(s workloadv1alpha1.StandInStatus) bool {
 				return s.Node != "" && s.Group == originalLabel(pod, names.LabelGroup) && (s.RoleID == "" || s.RoleID == originalLabel(pod, names.LabelRoleID))
