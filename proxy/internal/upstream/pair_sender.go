@@ -42,7 +42,7 @@ func (s pairSender) send(r *http.Request, content *body.Body, a *assignment, har
 		return result{assignment: a, response: response, err: err}
 	}
 	outcome := s.attemptPair(r, a)
-	if getItAtOnce := s.request.Pair.NeedsPair(); getItAtOnce {
+	if isSentToBothAtOnce := s.request.Pair.NeedsPair(); isSentToBothAtOnce {
 		outcome.partner = a.prefill
 		if outcome.assignment.cluster.role == balancing.Prefill {
 			outcome.partner = a

@@ -48,9 +48,9 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		case e == resend.Responded:
 			return d.deliver(r), nil
 		}
-		goesOn := d.handleFailure(r, e)
+		shouldRetry := d.handleFailure(r, e)
 		switch {
-		case !goesOn:
+		case !shouldRetry:
 			return r.response, r.err
 		case e == resend.Unsent:
 			noConnection = errors.Join(ErrNoServer, r.err)
@@ -90,22 +90,22 @@ func (d *round) runsEngine() bool {
 
 // handleFailure records a failed attempt for the server's health, the quarantine and the rollout's comparison of
 // versions. It reports whether to retry the request on another server.
-func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
+func (d *round) handleFailure(r result, e resend.Ending) (shouldRetry bool) {
 	d.rules.Note(e)
 	d.compareFailure(d.asEvidence(r, e))
 	if !e.IsOfOneRank() {
 		picker := r.assignment.cluster.picker
 		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.assignment.Record), picker.WithPod(d.triedPrefill, r.assignment.Record)
 	}
-	goesOn = d.rules.ToAnotherServer(e, r.assignment.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
+	shouldRetry = d.rules.ToAnotherServer(e, r.assignment.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
 	d.reportToQuarantine(r, e)
 	if d.rules.ToModel && isUnexplained(e) {
 		d.unattributed.Add(&r.assignment.call)
 	}
-	if !goesOn {
+	if !shouldRetry {
 		d.unattributed.AttributeWithoutResponse(d.client())
 	}
-	return goesOn
+	return shouldRetry
 }
 
 // deliver records that a server has served the request, and returns the response to pass to the client.

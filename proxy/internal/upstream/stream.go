@@ -83,8 +83,8 @@ func (s *stream) awaitStart() {
 		a.noteError(a.response.Context(), d.content, err)
 	}
 	s.ended = true
-	goesOn := d.handleFailure(result{assignment: a, err: err}, e)
-	if !goesOn {
+	shouldRetry := d.handleFailure(result{assignment: a, err: err}, e)
+	if !shouldRetry {
 		return
 	}
 	_ = s.ReadCloser.Close() // The response is discarded, so the error does not matter.

@@ -31,7 +31,7 @@ func printRanks(o *cli.Options, gateways []adminapi.Traffic) {
 			table.Add(cli.Cells(words.Printable(first.Model), g.Gateway, words.Printable(first.Pod), strconv.Itoa(len(sequences)), cli.Shorten(avoided, 4), strings.Join(sequences, " "))...)
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 }
 
 // withRanks returns the given server addresses of a backend, each followed by the data-parallel ranks that its port

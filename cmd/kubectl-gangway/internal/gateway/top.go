@@ -120,7 +120,7 @@ func printAliases(o *cli.Options, gateways []adminapi.Traffic) {
 			}
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 	if len(table) > 1 {
 		fmt.Fprintln(o.Out, metricformat.ComparisonNote)
 	}
@@ -136,7 +136,7 @@ func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
 			}
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 }
 
 // printRoles prints an additional table for the models that use prefill/decode disaggregation.
@@ -152,7 +152,7 @@ func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 			}
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 }
 
 func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
@@ -162,7 +162,7 @@ func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
 			table.Add(cli.Cells(words.Printable(d.Model), g.Gateway, words.Printable(d.Pod), strconv.Itoa(d.Open))...)
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 }
 
 // printAutoscalers prints a table of the models' autoscalers, or nothing if no model has an autoscaler.
@@ -179,7 +179,7 @@ func printAutoscalers(o *cli.Options, gateways []adminapi.Traffic) {
 			}
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 }
 
 // maxClients limits the clients that are printed for each Gateway, so that the table fits on one screen.
@@ -196,14 +196,14 @@ func printClients(o *cli.Options, gateways []adminapi.Traffic) {
 				metricformat.Percent(c.CachedTokensPerSecond, c.InputTokensPerSecond), fmt.Sprintf("%.0f", c.OutputTokensPerSecond))...)
 		}
 	}
-	printFurther(o, table)
+	printExtraTable(o, table)
 	if omitted > 0 {
 		fmt.Fprintf(o.Out, "and %d more; use --output=json to see all\n", omitted)
 	}
 }
 
 // printExtraTable prints an additional table after a blank line, unless the table has only a header.
-func printFurther(o *cli.Options, table cli.Table) {
+func printExtraTable(o *cli.Options, table cli.Table) {
 	if len(table) > 1 {
 		fmt.Fprintln(o.Out)
 		table.Write(o.Out, 0)

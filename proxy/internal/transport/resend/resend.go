@@ -151,7 +151,7 @@ func UnderOwnName(status int, content *body.Body) bool {
 
 // WithoutRank reports whether to resend a request without a data-parallel rank, because the engine may have rejected
 // only the rank. wasTried is true if the request has already been resent that way.
-func WithoutRank(wasSentSo bool, content *body.Body) bool { return !wasSentSo && content.Repeatable() }
+func WithoutRank(wasTried bool, content *body.Body) bool { return !wasTried && content.Repeatable() }
 
 // WithoutUsageOption reports whether to resend a request without the stream_options that the proxy added to it. text is
 // the server's error message, if any. acceptedBefore is true if this server has accepted the option in the past.

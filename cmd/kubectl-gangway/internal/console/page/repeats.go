@@ -26,9 +26,9 @@ func withoutQuotes(text string, sentences []string) string {
 }
 
 // unlessShown returns text, or "" if text quotes, or is part of, one of the sentences that the page already shows.
-func unlessSaid(text string, said []string) string {
+func unlessShown(text string, shown []string) string {
 	hasText := func(sentence string) bool { return strings.Contains(sentence, text) }
-	if slices.ContainsFunc(said, hasText) || withoutQuotes(text, said) != text {
+	if slices.ContainsFunc(shown, hasText) || withoutQuotes(text, shown) != text {
 		return ""
 	}
 	return text
@@ -43,28 +43,28 @@ func isSummarized(a explain.Answer) bool {
 
 // dropRepeats removes repeated text from the model's page, so that each cause of a problem appears only once.
 func (v *modelValues) dropRepeats(a explain.Answer) {
-	var said, saidByEvents []string
+	var shown, shownByEvents []string
 	for _, f := range v.Findings {
-		said = append(said, f.Why...)
+		shown = append(shown, f.Why...)
 	}
 	if isSummarized(a) {
 		v.Summary = ""
 	}
-	v.Summary, v.Rollout = unlessSaid(v.Summary, said), unlessSaid(v.Rollout, said)
+	v.Summary, v.Rollout = unlessShown(v.Summary, shown), unlessShown(v.Rollout, shown)
 	if v.Download != nil {
-		v.Download.Message = unlessSaid(v.Download.Message, said)
+		v.Download.Message = unlessShown(v.Download.Message, shown)
 	}
 	for _, f := range v.Findings {
 		for i, why := range f.Why {
-			f.Why[i] = withoutQuotes(why, said)
+			f.Why[i] = withoutQuotes(why, shown)
 		}
 	}
-	said = append(said, v.Summary)
+	shown = append(shown, v.Summary)
 	for _, e := range v.Events {
-		saidByEvents = append(saidByEvents, unlessSaid(e.Message, said))
+		shownByEvents = append(shownByEvents, unlessShown(e.Message, shown))
 	}
-	for i, message := range saidByEvents {
-		v.Events[i].Message = withoutQuotes(message, saidByEvents)
+	for i, message := range shownByEvents {
+		v.Events[i].Message = withoutQuotes(message, shownByEvents)
 	}
 }
 

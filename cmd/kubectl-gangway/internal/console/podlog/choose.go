@@ -67,7 +67,7 @@ func Choose(pods []*corev1.Pod, request Request) (c Choice) {
 	c.Pods, c.Containers, c.spec = slices.Compact(c.Pods), containersOf(pod), &pod.Spec
 
 	if !slices.ContainsFunc(c.Containers, func(other Container) bool { return other.Name == request.Container }) {
-		request.Container, request.IsPrevious = containerAtWork(pod), false
+		request.Container, request.IsPrevious = activeContainer(pod), false
 	}
 	status := statusOf(pod, request.Container)
 	hasPrevious := status.LastTerminationState.Terminated != nil
@@ -112,7 +112,7 @@ func containersOf(pod *corev1.Pod) (all []Container) {
 
 // activeContainer returns the name of the init container that the Pod is waiting for or, if there is none, of the
 // engine's container.
-func containerAtWork(pod *corev1.Pod) string {
+func activeContainer(pod *corev1.Pod) string {
 	for _, c := range pod.Spec.InitContainers {
 		status := statusOf(pod, c.Name)
 		isSidecar := ptr.Deref(c.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways
