@@ -1128,8 +1128,8 @@ spec:
                     - maxModelLen
                     - maxNumSeqs
                     items:
-                      description: EngineArg is the name of a field of EngineArgs
-                        that has a default.
+                      description: EngineArg is the name of an `engineArgs` field
+                        that has a default value and can be listed in `omit`.
                       enum:
                       - dtype
                       - maxModelLen
@@ -1450,8 +1450,8 @@ spec:
                       exposeHeaders:
                         description: 'ExposeHeaders lists the response headers that
                           web pages can read. Default: all headers, or only `X-Request-Id`
-                          and the rate limit headers if `allowCredentials` is `true`.
-                          Limits: up to 64 items. Example: ["Retry-After"]'
+                          and the retry and rate limit headers if `allowCredentials`
+                          is `true`. Limits: up to 64 items. Example: ["Retry-After"]'
                         example:
                         - Retry-After
                         items:
@@ -5803,13 +5803,13 @@ spec:
                     format: int32
                     type: integer
                   wanted:
-                    description: 'Wanted lists the role replicas that a ModelServing
-                      should have. The Gateway compares this list with the Pods to
-                      find out which capacity the model still needs. The list is truncated
-                      after 100 entries. Since: Gangway 0.8.0.'
+                    description: 'Wanted lists a ModelServing''s desired role replicas.
+                      The Gateway compares this list with the Pods to determine how
+                      much capacity the model still needs. The list is truncated after
+                      100 entries. Since: Gangway 0.8.0.'
                     items:
-                      description: WantedReplicas describes replicas of one role that
-                        are the same in one or more ServingGroups.
+                      description: WantedReplicas describes desired replicas of one
+                        role that are the same in one or more ServingGroups.
                       properties:
                         additional:
                           description: Additional is `true` if these role replicas

@@ -72,7 +72,8 @@ spec:
                 example:
                 - onRequest
                 items:
-                  description: WasmHook is a part of a request or its response.
+                  description: WasmHook selects a part of a request or response on
+                    which a plugin runs.
                   enum:
                   - onRequest
                   - onResponse

@@ -161,8 +161,8 @@ spec:
                       exposeHeaders:
                         description: 'ExposeHeaders lists the response headers that
                           web pages can read. Default: all headers, or only `X-Request-Id`
-                          and the rate limit headers if `allowCredentials` is `true`.
-                          Limits: up to 64 items. Example: ["Retry-After"]'
+                          and the retry and rate limit headers if `allowCredentials`
+                          is `true`. Limits: up to 64 items. Example: ["Retry-After"]'
                         example:
                         - Retry-After
                         items:
@@ -10492,7 +10492,7 @@ spec:
               recoveries:
                 description: Recoveries lists the ServingGroups and role replicas
                   that Gangway recreated after a failure. An entry remains until the
-                  backoff period ends and the replica is available.
+                  replica has been Ready for 10 minutes.
                 items:
                   description: RecoveryStatus records the recoveries of one ServingGroup
                     or role replica.
@@ -10518,7 +10518,7 @@ spec:
                     lastRecoveryTime:
                       description: LastRecoveryTime is when the replica was last recreated
                         and its backoff began. The backoff starts at 10 seconds and
-                        doubles with each recovery after the second, up to 5 minutes.
+                        doubles with each further recovery, up to 5 minutes.
                       format: date-time
                       type: string
                     lost:
@@ -10651,9 +10651,10 @@ spec:
                 type: integer
               standIns:
                 description: 'StandIns lists the replacement ServingGroups and role
-                  replicas whose ordinals differ from those of the originals. Gangway
+                  replicas that use a different ordinal than the original. Gangway
                   creates these replacements when a node is drained or disrupted,
-                  or when a Pod cannot terminate. Since: Gangway 0.3.0.'
+                  an engine keeps failing to start, or a Pod cannot terminate. Since:
+                  Gangway 0.3.0.'
                 items:
                   description: StandInStatus records a replacement ServingGroup or
                     role replica.
@@ -10740,13 +10741,13 @@ spec:
                     format: int32
                     type: integer
                   wanted:
-                    description: 'Wanted lists the role replicas that a ModelServing
-                      should have. The Gateway compares this list with the Pods to
-                      find out which capacity the model still needs. The list is truncated
-                      after 100 entries. Since: Gangway 0.8.0.'
+                    description: 'Wanted lists a ModelServing''s desired role replicas.
+                      The Gateway compares this list with the Pods to determine how
+                      much capacity the model still needs. The list is truncated after
+                      100 entries. Since: Gangway 0.8.0.'
                     items:
-                      description: WantedReplicas describes replicas of one role that
-                        are the same in one or more ServingGroups.
+                      description: WantedReplicas describes desired replicas of one
+                        role that are the same in one or more ServingGroups.
                       properties:
                         additional:
                           description: Additional is `true` if these role replicas

@@ -371,10 +371,10 @@ spec:
                     type: boolean
                 type: object
               queue:
-                description: 'Queue holds requests in the proxy Pods while the servers
-                  are at capacity. The proxy Pods order queued requests by priority
-                  and client. If unset, requests wait in the engine in order of arrival.
-                  Since: Gangway 0.3.0.'
+                description: 'Queue makes requests wait in the proxy Pods while the
+                  servers are at capacity. The proxy Pods order queued requests by
+                  priority and client. If unset, requests wait in the engine in order
+                  of arrival. Since: Gangway 0.3.0.'
                 properties:
                   maxWaiting:
                     default: 2000
