@@ -54,7 +54,7 @@ func runForecasts(g *generator) ([]string, error) {
 		// The forecast assumes that all Pods are scheduled. A surge group whose remaining Pods only lack nodes counts
 		// toward the budget, but is not available.
 		hasSurged := len(predicted.Temporary) > 0 && slices.ContainsFunc(spec.Template.Roles, grows)
-		if exceptUnscheduledPods.Applies(hasSurged && slices.ContainsFunc(observed.Statuses, makesRoom)) {
+		if exceptUnscheduledPods.Applies(hasSurged && slices.ContainsFunc(observed.Statuses, freesCapacity)) {
 			predicted.MinAvailable--
 		}
 		// A group without Pods counts as available until the rollout replaces it, and the budget does not delay that.
@@ -70,7 +70,7 @@ func runForecasts(g *generator) ([]string, error) {
 	return c.script, nil
 }
 
-func makesRoom(status workloadv1alpha1.ModelServingStatus) bool {
+func freesCapacity(status workloadv1alpha1.ModelServingStatus) bool {
 	return slices.ContainsFunc(status.Removals, func(r workloadv1alpha1.RemovalStatus) bool { return r.Reason == "MakeRoom" })
 }
 

@@ -126,11 +126,11 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 
 // failure returns the failure that the control plane finds in the version under analysis, or nil if it finds none.
 func (w *world) failure() *podreport.Failure {
-	e := revisionerrors.Sum(podreport.OpenComparison(w.judgedRevisions()), w.tally.Report(w.now))
+	e := revisionerrors.Sum(podreport.OpenComparison(w.analyzedRevisions()), w.tally.Report(w.now))
 	return podreport.Analyze(e, func(key string) string { return key }, w.now)
 }
 
-func (w *world) judgedRevisions() []workloadv1alpha1.JudgedRevision {
+func (w *world) analyzedRevisions() []workloadv1alpha1.JudgedRevision {
 	if ms := w.modelServing(); ms != nil {
 		return ms.Status.JudgedRevisions
 	}

@@ -18,7 +18,7 @@ var (
 		Example:     "clients: [{name: batch, tokensPerHour: 1000}]",
 		Fix:         "remove them, or use another scope",
 	})
-	warnModelsOfNobody = newRule(Rule{
+	warnModelsWithoutClient = newRule(Rule{
 		ID: "client-models", Effect: Warns, Field: "spec.clients[].models (TokenPolicy)",
 		Requirement: "the list has no effect unless the Gateway's policy authenticates clients",
 		Example:     "models: [small] without apiKeys or jwt",
@@ -42,7 +42,7 @@ var (
 		Example:     "/staff for two clients",
 		Fix:         "remove it from one of the two",
 	})
-	warnIssuerOfNobody = newRule(Rule{
+	warnIssuerWithoutClients = newRule(Rule{
 		ID: "issuer-clients", Effect: Warns, Field: "spec.jwt[] (TokenPolicy)",
 		Requirement: "an issuer's tokens are all rejected with 401 unless a client has claimValues for that issuer",
 		Example:     "jwt without clients",
@@ -121,7 +121,7 @@ func jwtWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []Warn
 		// Skip this warning if a claim value lacks its issuer prefix, which already explains why the issuer has no
 		// clients.
 		if !issuer.AllowUnlisted && !hasClients[issuer.Name] && ofNoIssuer == nil {
-			ofNobody = append(ofNobody, warnIssuerOfNobody.warn(path.Child("jwt").Index(i), "%s has none: %s", clip(issuer.Issuer), warnIssuerOfNobody.Fix))
+			ofNobody = append(ofNobody, warnIssuerWithoutClients.warn(path.Child("jwt").Index(i), "%s has none: %s", clip(issuer.Issuer), warnIssuerWithoutClients.Fix))
 		}
 	}
 	return slices.Concat(ofNoIssuer, taken, ofNobody, withoutTLS)
@@ -132,7 +132,7 @@ func jwtWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []Warn
 func topPolicyWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) (warnings []Warning) {
 	listsModels := func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.Models != nil }
 	if i := slices.IndexFunc(spec.Clients, listsModels); i >= 0 && !policies.Authenticates(spec) {
-		warnings = append(warnings, warnModelsOfNobody.warn(path.Child("clients").Index(i).Child("models"), "%s", warnModelsOfNobody.Fix))
+		warnings = append(warnings, warnModelsWithoutClient.warn(path.Child("clients").Index(i).Child("models"), "%s", warnModelsWithoutClient.Fix))
 	}
 	if spec.UserBudget != nil && !policies.Authenticates(spec) {
 		warnings = append(warnings, warnBudgetOfNoUser.warn(path.Child("userBudget"), "%s", warnBudgetOfNoUser.Fix))

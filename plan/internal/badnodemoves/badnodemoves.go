@@ -81,7 +81,7 @@ func Analyze(m *target.Model) Ledger {
 	}
 	l := continueRecords(m)
 	l.countFailures(m)
-	isBusy := slices.ContainsFunc(l.Entries, func(e *Entry) bool { return e.isUnderWay(m) })
+	isBusy := slices.ContainsFunc(l.Entries, func(e *Entry) bool { return e.isInProgress(m) })
 	for _, e := range l.Entries {
 		e.replacement = replacementOf(m, e.Replica)
 		e.decide(m, isBusy)
@@ -89,9 +89,9 @@ func Analyze(m *target.Model) Ledger {
 	return l
 }
 
-// isUnderWay reports whether the replica has moved and the result is not known yet. It is false after the progress
+// isInProgress reports whether the replica has moved and the result is not known yet. It is false after the progress
 // deadline, so that a replica without nodes does not block other moves forever.
-func (e *Entry) isUnderWay(m *target.Model) bool {
+func (e *Entry) isInProgress(m *target.Model) bool {
 	moves := e.Record.Moves
 	if e.Record.State != workloadv1alpha1.ReasonMoving || len(moves) == 0 || e.Replica == nil || e.Failure != nil {
 		return false

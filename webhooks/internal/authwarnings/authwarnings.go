@@ -39,7 +39,7 @@ var (
 // Rules returns the rules of this package, for the documentation.
 func Rules() []validating.Rule {
 	return []validating.Rule{
-		warnChallenge, warnOpenModel, warnNoValkey, warnPriceOfNoModel, warnUnknownClient, warnNobodyAllowed, warnNoCommonCredential, warnNotPrivate,
+		warnChallenge, warnOpenModel, warnNoValkey, warnPriceOfNoModel, warnUnknownClient, warnNoClientAllowed, warnNoCommonCredential, warnNotPrivate,
 		warnAliasPolicies, warnUnlimitedClient, warnRouteCredentials,
 	}
 }

@@ -28,7 +28,7 @@ var (
 		Example:     "allowedClients: [/staff], a claim value instead of a client name",
 		Fix:         "use the name of a client that has an API key or claimValues",
 	}
-	warnNobodyAllowed = validating.Rule{
+	warnNoClientAllowed = validating.Rule{
 		ID: "allowed-clients-keys", Effect: validating.Warns, Field: "spec.allowedClients (TokenPolicy)",
 		Requirement: "allowedClients blocks all requests unless a policy requires an API key or token",
 		Example:     "allowedClients on a Gateway without another TokenPolicy",
@@ -103,7 +103,7 @@ func (pc PolicyContext) clientWarnings() []validating.Warning {
 	case own != nil:
 		return append(warnOf(warnUnknownClient, tokenpolicycheck.UnknownClients(pc.Policy, own)), warnOf(warnNoCommonCredential, tokenpolicycheck.NoCommonCredential(own, chains))...)
 	case len(pc.Policy.Spec.AllowedClients) > 0 && len(nearest) < len(chains):
-		return []validating.Warning{warn(warnNobodyAllowed, "spec.allowedClients", "%s", warnNobodyAllowed.Fix)}
+		return []validating.Warning{warn(warnNoClientAllowed, "spec.allowedClients", "%s", warnNoClientAllowed.Fix)}
 	case isComplete:
 		return warnOf(warnUnknownClient, tokenpolicycheck.UnknownClients(pc.Policy, nearest...))
 	}
