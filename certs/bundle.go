@@ -127,7 +127,7 @@ func inject(ctx context.Context, writer client.Writer, existing []client.Object,
 	var errs []error
 	for _, configuration := range existing {
 		if configuration.GetAnnotations()[injectedByCertManager] != "" {
-			continue // Two writers would overwrite each other indefinitely.
+			continue // cert-manager writes this CA bundle, and two writers would overwrite each other indefinitely.
 		}
 		if err := injectOne(ctx, writer, configuration, wanted, unused); err != nil {
 			errs = append(errs, err)

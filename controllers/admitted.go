@@ -35,9 +35,9 @@ func (c mutationAwareClient) Update(ctx context.Context, obj client.Object, opts
 }
 
 // undoAdmission replaces in.HTTPRoute with the version that the manager last sent, before admission mutated it, and
-// reports whether it did so. Without this, the RouteReady condition would wait forever for an update that a policy
-// always changes. The observed route is kept if the mutation is harmful, or if it dropped the timeouts, which the
-// planner reports.
+// reports whether it did so. Without this, the RouteReady condition would wait forever for an update that an admission
+// policy always changes. The observed route is kept if the mutation is harmful. It is also kept if the mutation dropped
+// the timeouts, because the planner reports that.
 func undoAdmission(mutations *foreignmutations.Tracker, in *route.Input) bool {
 	if in.HTTPRoute == nil {
 		return false

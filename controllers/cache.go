@@ -23,9 +23,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 )
 
-// CacheOptions limits the informers to what Gangway reads. The cache holds only objects with Gangway's labels for the
-// kinds that Gangway creates, drops managed fields, and keeps only some fields of Nodes, PersistentVolumeClaims and
-// CRDs.
+// CacheOptions limits the informers to what Gangway reads. For the kinds that Gangway creates, the cache holds only
+// objects with Gangway's labels. It also drops managed fields, and keeps only some fields of Nodes,
+// PersistentVolumeClaims and CRDs.
 func CacheOptions() cache.Options {
 	return cache.Options{
 		DefaultTransform: shareMemory(),

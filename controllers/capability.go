@@ -188,8 +188,9 @@ func (c *Capabilities) startWatches(ctx context.Context, of Capability, s cluste
 	if !s.Available || len(c.onServed[of]) == 0 {
 		return nil
 	}
-	// Make sure that the informers can be created first, because discovery lists an API only shortly after its CRD is
-	// established. A watch that starts in between retries only after 10 s, and misses deletions until then.
+	// Before starting the watches, make sure that their informers can be created. There is a short delay between a CRD
+	// being established and discovery listing its API. A watch that starts during this delay retries only after 10 s,
+	// and misses deletions until then.
 	for _, obj := range capabilityObjects(of) {
 		if _, err := c.informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false)); err != nil {
 			return fmt.Errorf("watch %s: %w", of, err)

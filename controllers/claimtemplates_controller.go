@@ -144,9 +144,9 @@ func (r *claimTemplateReconciler) Reconcile(ctx context.Context, req ctrl.Reques
 	return ctrl.Result{}, errors.Join(errs...)
 }
 
-// decide computes the changes to a namespace's ResourceClaimTemplates, reading the models and revisions through from.
-// Templates can always come from the cache, because each write has a precondition. So can Pods, because they are
-// created only from a spec or a revision.
+// decide computes the changes to a namespace's ResourceClaimTemplates. It reads the models and revisions through the
+// given reader. Templates can always come from the cache, because each write has a precondition. Pods can come from the
+// cache too, because they are created only from a spec or a revision.
 func (r *claimTemplateReconciler) decide(ctx context.Context, namespace string, from client.Reader) ([]claimtemplates.Change, error) {
 	templates := claimTemplateList()
 	if err := r.templates.List(ctx, templates, client.InNamespace(namespace)); err != nil {

@@ -34,9 +34,9 @@ import (
 const modelServingController = "modelserving"
 
 // ModelServingReconciler reconciles ModelServings. Between reconciles, it remembers the backoff after failures, the
-// pacing of reconciles, which ServingGroups are healthy and unchanged, the mutations made by admission, the writes that
-// the cache does not show yet, any move of a replica to another node that is in progress, and the role replicas that it
-// recently reported as running.
+// pacing of reconciles, and which ServingGroups are healthy and unchanged. It also tracks the mutations made by
+// admission, and the writes that the cache does not show yet. Finally, it keeps any ongoing move of a replica to
+// another node, and the role replicas that it recently reported as running.
 type ModelServingReconciler struct {
 	client    client.Client
 	gather    *gather.ModelServings
@@ -151,7 +151,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	observed, wrote, err := r.write(ctx, observed, status)
 	if err != nil {
 		if wroteFirst {
-			r.emit(ctx, ms, p.Events) // The next reconcile will find these transitions in the status, and will not report them.
+			r.emit(ctx, ms, p.Events) // Emit the Events now. The next reconcile will find these transitions already in the status, and will not report them.
 		}
 		return r.retry(req, err)
 	}

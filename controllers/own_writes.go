@@ -202,8 +202,8 @@ func (i snapshotIndex) shows(w apply.Written) bool {
 	}
 }
 
-// matches reports whether the snapshot shows current, the API server's version of the object that w wrote. A nil
-// current means that the object should be absent from the snapshot.
+// matches reports whether the snapshot agrees with the API server about the object that w wrote. The current argument
+// is the API server's version of that object. If it is nil, the object should be absent from the snapshot.
 func (i snapshotIndex) matches(w apply.Written, current *metav1.PartialObjectMetadata) bool {
 	o, ok := i[objectKey{w.GroupKind(), w.Name}]
 	if current == nil || !ok {

@@ -53,7 +53,7 @@ func (p *pacer) forget(key types.NamespacedName) {
 }
 
 // expectStatus must be called before the status of ms is updated. If the update changes only readiness information,
-// expectStatus arranges for predicate to drop the resulting event. If another client updates ms first, the status
+// expectStatus makes the pacer's predicate drop the resulting event. If another client updates ms first, the status
 // update fails and the reconcile is retried.
 func (p *pacer) expectStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.ModelServingStatus) {
 	if equality.Semantic.DeepEqual(withoutReadiness(&ms.Status), withoutReadiness(status)) && !equality.Semantic.DeepEqual(&ms.Status, status) {
@@ -65,7 +65,7 @@ func (p *pacer) expectStatus(ms *workloadv1alpha1.ModelServing, status *workload
 // the recorded decisions, which the next reconcile acts on.
 func withoutReadiness(st *workloadv1alpha1.ModelServingStatus) *workloadv1alpha1.ModelServingStatus {
 	if len(st.Recoveries)+len(st.Removals)+len(st.Groups)+len(st.InPlaceUpdates) > 0 {
-		return st // These operations finish depending on the conditions, so keep everything.
+		return st // The conditions determine when these operations finish, so keep the whole status.
 	}
 	st = st.DeepCopy()
 	st.AvailableReplicas, st.ServingReplicas = 0, 0

@@ -24,8 +24,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// manyCreates is the number of create calls that takes several seconds. A plan with at least that many writes its
-// status first, so that users do not see an outdated or empty status in the meantime.
+// manyCreates is the number of create calls that together take several seconds. A plan with at least that many creates
+// writes its status first, so that users do not see an outdated or empty status in the meantime.
 const manyCreates = 100
 
 // Compute returns the writes that bring a ModelServing closer to its spec. It does not change its arguments.

@@ -40,8 +40,8 @@ func (m *Memo) Compute(s state.Snapshot, now time.Time) Plan {
 	return p
 }
 
-// Unread returns s without the Pods, Services and PodGroups of the steady groups that the Memo remembers. None of the
-// omitted objects is terminating, and s contains their revision.
+// Unread returns the snapshot without the Pods, Services and PodGroups of the steady groups (healthy, and in need of no
+// write) that the Memo remembers. None of the omitted objects is terminating, and the snapshot contains their revision.
 func (m *Memo) Unread(s state.Snapshot) state.Snapshot {
 	if m == nil {
 		return s

@@ -71,12 +71,12 @@ type Plan struct {
 	Before []action.Action
 
 	// StatusFirst is true if Status must be written before the sequences run. That is needed if the status records
-	// deletions and recoveries that the sequences carry out, because another manager may have to finish them, and also
-	// if the sequences take a while.
+	// deletions and recoveries that the sequences carry out, because another manager may have to finish them. It is
+	// also needed if the sequences take a while.
 	StatusFirst bool
 
-	// Sequences are lists of writes that do not depend on one another. There is a sequence for each ServingGroup that
-	// needs a write, sorted by ordinal, one for the weights download, and one for the route.
+	// Sequences are lists of writes. The lists do not depend on one another. There is a sequence for each ServingGroup
+	// that needs a write, sorted by ordinal. There is also one for the weights download, and one for the route.
 	Sequences []action.Sequence
 
 	// After lists the actions that run last, and only if nothing has failed. They delete old ControllerRevisions.

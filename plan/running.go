@@ -28,8 +28,7 @@ type Running struct {
 }
 
 const (
-	// runningWindow is how much later than other Pods a Pod may be observed as Ready, including the clock skew between
-	// nodes.
+	// runningWindow is how far out of order Pods may be observed as Ready, including the clock skew between nodes.
 	runningWindow = time.Minute
 	// maxRunningEvents is the largest number of replicas that a role can have and still get an Event for each replica.
 	// More Events would compete with Pod writes for the API server's time.

@@ -62,9 +62,9 @@ func (p *Proxy) newChain() middleware.Chain {
 		{Middleware: middleware.Func(modelalias.Restore), For: middleware.Balanced},
 		{Middleware: fallback.ToModels(func() *modelchoice.Chooser { return p.chooser }), For: middleware.Balanced},
 
-		// Checks on what is requested. The path filter runs after the plugins, which can change the path. An alias is
-		// resolved before anything is counted, so that a model has the same limits and prefix caches under all its
-		// names.
+		// These middlewares check what the client requests. The path filter runs after the plugins, which can change
+		// the path. An alias is resolved before anything is counted, so that a model has the same limits and prefix
+		// caches under all its names.
 		{Middleware: responseaffinity.New(p.providers), For: middleware.Balanced, Filter: knownfilters.StoredResponses},
 		{Middleware: middleware.Func(pathfilter.Middleware), For: middleware.Forwarded | middleware.Local},
 		{Middleware: middleware.Func(modelalias.Resolve), For: middleware.Forwarded},

@@ -41,8 +41,9 @@ type clientConn struct {
 	// parsed is true once net/http has read a request's headers. handled is true once the request has reached the
 	// handler.
 	parsed, handled atomic.Bool
-	// read and lines count the header bytes and lines received so far, and charged is their share of the headerBudget.
-	// Lines cannot be counted inside TLS. timedOut and overBudget record why net/http stopped reading the headers.
+	// The read and lines fields count the header bytes and header lines received so far. Lines cannot be counted inside
+	// TLS. The charged field is how much of the headerBudget these headers use. timedOut and overBudget record why
+	// net/http stopped reading the headers.
 	read, lines, charged atomic.Int64
 	timedOut, overBudget atomic.Bool
 }

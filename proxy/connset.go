@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// maxSurplus is how many connections over the limit are read to find out which owner (namespace and model) they are
-	// for. Any more are closed immediately. The same allowance applies to requests.
+	// maxSurplus is how many connections the proxy still reads when it is over its connection limit, in order to find
+	// out which owner (namespace and model) they are for. Further connections are closed immediately. The same
+	// allowance applies to requests.
 	maxSurplus = 128
 	// minIdleTime is how long a connection must have been idle before it can be closed in favor of any new connection,
 	// regardless of which models the two connections are for.
@@ -134,8 +135,8 @@ func (s *connSet) endSurplus(c *clientConn) {
 
 func (s *connSet) count() int { return int(s.pool.Used()) }
 
-// setOwner counts the connection toward owner, and reports whether the pool lets the connection keep its slot. An
-// HTTP/2 connection that serves a second owner keeps its first owner and is marked as shared.
+// setOwner counts the connection toward the given owner, and reports whether the pool lets the connection keep its
+// slot. An HTTP/2 connection that serves a second owner keeps its first owner and is marked as shared.
 func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -144,7 +145,8 @@ func (s *connSet) setOwner(c *clientConn, owner fairshare.Owner) bool {
 		return true
 	}
 	if c.http2.Load() && c.owner != noOwner {
-		// Evicting this connection would end other teams' streams. The pool of open requests still limits each team.
+		// The connection now carries the requests of several teams, so it is protected from eviction, which would end
+		// other teams' streams. The pool of open requests still limits each team.
 		c.shared = true
 		c.reservation.SetState(fairshare.Protected)
 		return true

@@ -35,9 +35,9 @@ func (s *server) drain(timeout time.Duration) {
 	awaitZero(&s.requests, deadline.Add(time.Second))
 }
 
-// awaitLastRequests gives clients time to send one more request on their connections, whose response tells them that
-// the connection is closing. Shutdown alone closes each connection as soon as it is idle, and would reset a request
-// that is already in transit.
+// awaitLastRequests gives clients time to send one more request on their connections. The response to that request
+// tells the client that the connection is closing. Shutdown alone closes each connection as soon as it is idle, and
+// would reset a request that is already in transit.
 //
 // A stream that began before the drain cannot announce that its connection is closing, and an agent sends its next
 // request as soon as the stream ends. The wait therefore starts when the last such response ends.

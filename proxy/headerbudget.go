@@ -28,9 +28,9 @@ func newHeaderBudget(connections int) *headerBudget {
 	return &headerBudget{total: max(int64(connections)*headerAllowance/2, 8<<20)}
 }
 
-// charge records that a request's or connection's headers now cost the given number of bytes, and reports whether the
-// budget allows that. Only the excess over headerAllowance counts, and account holds the excess charged so far. A cost
-// of 0 releases it.
+// charge records that the headers of a request or connection now take cost bytes, and reports whether the budget allows
+// that. Only the excess over headerAllowance counts. The account argument holds the excess that was charged so far, and
+// a cost of 0 releases that amount.
 func (b *headerBudget) charge(account *atomic.Int64, cost int64) bool {
 	excess := max(cost-headerAllowance, 0)
 	change := excess - account.Swap(excess)

@@ -65,8 +65,8 @@ func newLimits(o *Options) *limits {
 	}
 }
 
-// newSlotPool returns a fair-share pool with limit slots, for connections or requests. The last sixteenth is reserved
-// for the owners (namespaces and models) that do not hold the most slots.
+// newSlotPool returns a fair-share pool with the given number of slots, for connections or requests. The last sixteenth
+// of the slots is reserved for the owners (namespaces and models) that do not hold the most slots.
 func newSlotPool(limit int) *fairshare.Pool {
 	return fairshare.New(int64(limit), func(int64) int64 { return int64(limit / 16) })
 }

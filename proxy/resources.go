@@ -38,8 +38,8 @@ func (r *pooledResources) open(req *request.Request) error {
 	if isKnown {
 		return r.takeSlots(owner)
 	}
-	// The owner is still unknown, so do not evict anything: this request may turn out to be for the same model as its
-	// victim.
+	// The owner is still unknown, so do not evict another request. The evicted request might turn out to be for the
+	// same model as this one.
 	r.hasSlot = r.slot.TryGrow(1)
 	if !r.hasSlot && r.limits.requests.Load() > int64(r.limits.conns.limit+maxSurplus) {
 		return r.limits.tooManyRequests
@@ -77,8 +77,8 @@ func (r *pooledResources) takeSlots(owner fairshare.Owner) error {
 	return nil
 }
 
-// responseBegins protects the request from being evicted to free body memory. Any of its body that is still in memory
-// is held by other users, such as a mirror, so aborting the response would free nothing.
+// responseBegins protects the request from being evicted to free body memory. If part of the request body is still in
+// memory, something else holds it, such as a mirror, so aborting the response would free nothing.
 func (r *pooledResources) responseBegins() { r.bodies.Reservation().SetState(fairshare.Protected) }
 
 func (r *pooledResources) close() {

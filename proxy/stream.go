@@ -49,8 +49,9 @@ func (e *exchange) endBody(err error) error {
 	case failure.Code == request.ErrNoResponse.Code:
 		failure = &brokenStream
 	}
-	// The connection is also aborted if the client could miss the error event: its API is unknown, or the audit log may have
-	// withheld the final event, after which no error event is sent.
+	// The connection is also aborted if the client could miss the error event. That can happen if the request's API is
+	// unknown. It can also happen if the audit log has withheld the stream's final event, because no error event is
+	// sent after that.
 	isEventEnough := e.req.Operation().Known() && !errors.Is(err, request.ErrNotRecorded)
 	if sendErr := e.sendFailure(*failure); sendErr != nil || isEventEnough {
 		return sendErr

@@ -14,7 +14,8 @@ const (
 	// proxy Pod with few open requests would collect after every hundred requests, and spend a sixth of its CPU time
 	// doing so.
 	minGarbage = 8 << 20
-	// minHeap is the size that Go's collector assumes for any smaller heap.
+	// minHeap is the smallest heap size that Go's garbage collector assumes. It treats a smaller heap as if it had this
+	// size.
 	minHeap = 4 << 20
 )
 

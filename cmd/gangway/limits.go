@@ -66,8 +66,8 @@ func limitRequests(cfg *rest.Config, qps float32, burst int) *rest.Config {
 
 type requestLimit struct {
 	tokens flowcontrol.RateLimiter
-	// events lets only one Event at a time wait for the rate limiter, so that thousands of Events do not delay Pod
-	// writes.
+	// The events mutex lets only one Event at a time wait for the rate limiter, so that thousands of Events do not
+	// delay Pod writes.
 	events sync.Mutex
 }
 

@@ -13,7 +13,8 @@ import (
 
 const (
 	// An API server closes a connection after 90 idle seconds, even if it has never used the connection. These timeouts
-	// are longer, which leaves closing to the API server. Only it knows whether it is about to send a request.
+	// are longer, so that the API server is the one that closes it. Only the API server knows whether it is about to
+	// send a request.
 	webhookIdleTimeout   = 2 * time.Minute
 	webhookHeaderTimeout = 2 * time.Minute
 )

@@ -38,7 +38,8 @@ type Writer struct {
 	// Parallel limits the number of parallel writes. If it is 0, DefaultParallel is used.
 	Parallel int
 
-	// skips holds the recent reasons for bypassing the Pod webhook, by owner. It is nil unless InjectPods was called.
+	// skips holds the recent reasons for bypassing the Pod webhook, keyed by the owner's UID or by allOwners. It is nil
+	// unless InjectPods was called.
 	skips *cache.Expiring
 }
 
@@ -69,8 +70,8 @@ type Result struct {
 	Outdated bool
 }
 
-// Written describes an object after a write. A create that finds an existing object with the same owner, and a delete
-// that finds no object, also count as writes, because they show that the cache was stale.
+// Written describes an object after a write. Two other outcomes also count as writes, because they show that the cache
+// was stale: a create that finds an existing object with the same owner, and a delete that finds no object.
 type Written struct {
 	schema.GroupVersionKind
 	Verb action.Verb

@@ -21,14 +21,14 @@ import (
 var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy, weightsjob.Label}
 
 // existing handles a create that failed because an object with the same name exists. If that object has the same owner,
-// it is the desired object: either the cache is stale, or the object has lost a label that the cache selects by, which
-// existing then restores.
+// it is the desired object. Either the cache is stale, or the object has lost a label that the cache selects by. In the
+// second case, this method restores the label.
 //
 // A Pod that has lost its label is reported as a failure instead of being changed. It counts as deleted, because the
 // other Pods of its role replica were already recreated.
 //
-// A ControllerRevision with different content is a hash collision, unless the desired revision has the number 0. Such a
-// revision was rebuilt from Pods, because the cache does not show the original.
+// A ControllerRevision with different content is a hash collision, unless the desired revision has the number 0. A
+// revision with that number was rebuilt from Pods, because the cache does not show the original.
 func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, failure *writeFailure) {
 	gvk := r.gvk(a.Object)
 	current = reflect.New(reflect.TypeOf(a.Object).Elem()).Interface().(client.Object)

@@ -28,8 +28,8 @@ func (r *run) fitTemplate(ctx context.Context, d *appsv1.Deployment) {
 }
 
 // hasNewInitContainers reports whether Gangway's init containers were just built by the planner, rather than copied
-// from the stored template. Changing the stored containers would restart the Pods. They are recognized by their
-// terminationMessagePath, which only the API server sets.
+// from the stored template. The difference matters because changing stored containers would restart the Pods. A stored
+// container is recognized by its terminationMessagePath, which only the API server sets.
 func hasNewInitContainers(template *corev1.PodTemplateSpec) bool {
 	i := slices.IndexFunc(template.Spec.InitContainers, initcontainer.IsAdded)
 	return i >= 0 && template.Spec.InitContainers[i].TerminationMessagePath == ""

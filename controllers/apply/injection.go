@@ -96,17 +96,18 @@ func (r *run) sendPod(ctx context.Context, pod *corev1.Pod) error {
 	return r.sendComplete(ctx, pod, reason)
 }
 
-// mayBeCausedByGate reports whether err, from creating a gated Pod (one that is marked for injection by the Pod
-// webhook), might not occur for the complete Pod. A gated Pod can be rejected not only by Gangway's webhook, but also
-// by any webhook or policy that runs before it.
+// mayBeCausedByGate reports whether err, an error from creating a gated Pod, might not occur for the complete Pod. A
+// gated Pod is one that is marked for injection by the Pod webhook. It can be rejected not only by Gangway's webhook,
+// but also by any webhook or policy that runs before it.
 func mayBeCausedByGate(err error) bool {
 	var response apierrors.APIStatus
 	return errors.As(err, &response) && !apierrors.IsAlreadyExists(err) && !apierrors.IsConflict(err) &&
 		!apierrors.IsTooManyRequests(err) && kindOf(err) != action.QuotaExceeded
 }
 
-// sendComplete creates a Pod with its scheduling fields already set, instead of relying on the Pod webhook. It records
-// and reports the reason only if that succeeds, because only then is it clear that injection was the problem.
+// sendComplete creates a Pod with its scheduling fields already set, instead of relying on the Pod webhook to inject
+// them. It records and reports the reason for skipping the webhook only if the creation succeeds, because only then is
+// it clear that injection was the problem.
 func (r *run) sendComplete(ctx context.Context, pod *corev1.Pod, reason skip) error {
 	if err := r.Client.Create(ctx, pod); err != nil {
 		return err

@@ -23,7 +23,8 @@ type limiter struct {
 	arrived  int
 }
 
-// newLimiter returns a limiter that allows bound writes at first and raises the bound up to limit.
+// newLimiter returns a limiter that allows as many writes as the bound argument at first. It raises that number up to
+// the limit argument.
 func newLimiter(bound, limit int) *limiter { return &limiter{bound: bound, limit: limit} }
 
 // acquire waits until a write may start. It returns false if the limiter is stopped or ctx is done, in which case the

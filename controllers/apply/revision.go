@@ -38,8 +38,8 @@ func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Objec
 }
 
 // isChangedByAdmission uses a dry run to report whether an admission policy changes a ControllerRevision's data. Such a
-// change looks like a hash collision, and would recur with every other hash. The check therefore runs only after the
-// status has recorded a collision.
+// change looks like a hash collision, and would recur with any new hash. It is therefore enough to run the check after
+// the status has recorded a collision.
 func (r *run) isChangedByAdmission(ctx context.Context, wanted *appsv1.ControllerRevision) bool {
 	if ms, _ := r.owner.(*workloadv1alpha1.ModelServing); ms == nil || ms.Status.CollisionCount == nil {
 		return false

@@ -102,8 +102,8 @@ func checkOwner(a action.Action, kind string, current, owner metav1.Object) *wri
 	}
 }
 
-// checkLabels returns a failure if a label that the cache selects by differs between current and the action's object,
-// which hides current from the manager.
+// checkLabels returns a failure if the current object and the action's object differ in a label that the cache selects
+// by. Such a difference hides the current object from the manager.
 func checkLabels(a action.Action, kind string, current metav1.Object) *writeFailure {
 	for _, key := range cacheLabels {
 		if got, want := current.GetLabels()[key], a.Object.GetLabels()[key]; got != want {

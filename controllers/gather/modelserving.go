@@ -110,8 +110,8 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	return s, err
 }
 
-// addNodes adds the few Nodes that affect the plan to the snapshot. unread holds the Pods that the planner must
-// examine, which excludes the Pods of healthy, unchanged ServingGroups.
+// addNodes adds to the snapshot the few Nodes that affect the plan. The unread argument holds the Pods that the planner
+// must examine, which excludes the Pods of healthy, unchanged ServingGroups.
 func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread []*corev1.Pod) (err error) {
 	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread, modelinfo.DrainingNodes(&s.ModelServing.Status))
 	if err != nil {

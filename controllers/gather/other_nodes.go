@@ -22,8 +22,9 @@ import (
 // page usually contains a suitable Node.
 const nodesPerPage = 50
 
-// addOtherNodes adds, for each failing Pod that may soon be moved, a Node to which it could move, if there is one. It
-// queries the API server, because moves are rare, and keeping the labels of all Nodes would make the cache large.
+// addOtherNodes searches for a Node to which each failing Pod could move, and adds the Nodes that it finds to the
+// snapshot. It considers only the Pods that may soon be moved. It queries the API server, because moves are rare, and
+// keeping the labels of all Nodes would make the cache large.
 func (g *ModelServings) addOtherNodes(ctx context.Context, s *state.Snapshot) error {
 	searchedInVain := sets.New[string]()
 	for _, pod := range podsThatMayMove(s) {

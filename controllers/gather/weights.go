@@ -33,8 +33,8 @@ type weightsStatus struct {
 	conditions []metav1.Condition
 }
 
-// mayNeedJob reports whether the model may need a new download Job. It returns false if the weights are ready for this
-// generation, and either are not stored on a PersistentVolumeClaim or had their finished Job deleted by Gangway.
+// mayNeedJob reports whether the model may need a new download Job. It returns false only if the weights are ready for
+// this generation. For weights on a PersistentVolumeClaim, Gangway must also have deleted their finished Job.
 func (s weightsStatus) mayNeedJob(generation int64) bool {
 	c := meta.FindStatusCondition(s.conditions, workloadv1alpha1.ConditionWeightsReady)
 	if c == nil || c.Status != metav1.ConditionTrue || c.ObservedGeneration != generation || len(s.records) == 0 {

@@ -26,9 +26,9 @@ type quotaReader interface {
 	IsQuotaFull(ctx context.Context, namespace string) bool
 }
 
-// addCluster adds the cluster state that affects a download Job: the candidate nodes before the Job exists, and
-// afterwards whether the quota is full and why the Job is slow to start. The planner can do without all of this, so
-// errors are only logged.
+// addCluster adds the cluster state that affects a download Job. Before the Job exists, that is the candidate nodes.
+// Afterwards, it is whether the quota is full and why the Job is slow to start. The planner can do without all of this,
+// so errors are only logged.
 func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed, spec *workloadv1alpha1.WeightsSpec, namespace string, mayNeedJob bool) {
 	if o.Job == nil {
 		r.addNodes(ctx, o, spec, namespace, mayNeedJob)
@@ -68,7 +68,8 @@ func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spe
 	o.PerNode.DRA = dra
 }
 
-// readNodes returns all Nodes. For up to budget Nodes with GPUs, it also reads the Pods that run on them.
+// readNodes returns all Nodes. For Nodes with GPUs, it also reads the Pods that run on them. The budget argument is the
+// maximum number of Nodes whose Pods are read.
 func (r weightsReader) readNodes(ctx context.Context, dra *capacity.DRA, budget int) (nodes []weightsjob.Node) {
 	var all corev1.NodeList
 	r.list(ctx, &all, fromWatchCache())

@@ -68,8 +68,8 @@ func (s *Server) Publish(objects *translate.Resources, result *translate.Result,
 // NeedLeaderElection returns false, because every replica serves the admin API.
 func (s *Server) NeedLeaderElection() bool { return false }
 
-// Missing returns "admin API" while the control plane's readiness has to wait for this server to start, and ""
-// otherwise.
+// Missing returns the name of what the control plane must still wait for to be ready. That is "admin API" while this
+// server is enabled but has not started, and "" otherwise.
 func (s *Server) Missing() string {
 	if s.options.Enabled && !s.started.Load() {
 		return "admin API"

@@ -20,8 +20,8 @@ type proxyStream struct {
 	cancel  context.CancelCauseFunc
 	node    string
 	gateway string
-	// bootstrapOnly is true if this replica is stale, and therefore serves only a proxy Pod that has no configuration
-	// yet. The stream ends if the Pod already has one.
+	// bootstrapOnly is true if this control plane replica is stale, and therefore serves only a proxy Pod that has no
+	// configuration yet. The stream ends if the Pod already has one.
 	bootstrapOnly bool
 	// features are the xDS client features that the proxy Pod has announced.
 	features []string
@@ -54,9 +54,9 @@ func (s *proxyStream) run(ctx context.Context, requests <-chan *request) error {
 	s.node, s.gateway, s.features = first.node, gateway.String(), first.features
 	fresh := s.Freshness.WhileFresh()
 	if fresh.Err() != nil {
-		// This replica is stale, but all replicas may be, and an old configuration is better than none. The proxy Pod
-		// is not registered, so it does not receive outdated shares of the request queues, and the replica that
-		// maintains its Lease keeps doing so.
+		// This control plane replica is stale. It still sends its configuration, because all replicas may be stale, and
+		// an old configuration is better than none. It does not register the proxy Pod, so the Pod does not receive
+		// outdated shares of the request queues, and the Pod's Lease stays with the replica that maintains it now.
 		s.bootstrapOnly = true
 		limited, cancel := context.WithTimeoutCause(ctx, bootstrapTime, errStale)
 		defer cancel()
@@ -66,15 +66,16 @@ func (s *proxyStream) run(ctx context.Context, requests <-chan *request) error {
 	defer s.supersede()()
 	s.log.Info("Data plane connected", "node", s.node)
 	s.announce()
-	// This replica may have lost the API server a moment ago, and the proxy Pod may come from a replica with a newer
-	// configuration. Versions are hashes, so they do not show which configuration is newer.
+	// Confirm that this replica is up to date. It may have lost its connection to the API server a moment ago, and the
+	// proxy Pod may come from a replica with a newer configuration. Versions are hashes, so they do not show which
+	// configuration is newer.
 	if err := s.Freshness.Confirm(ctx); err != nil {
 		return err
 	}
 	return s.follow(ctx, gateway, first, requests)
 }
 
-// follow sends a Gateway's configuration to the proxy Pod, and then every change to it. It returns the reason why the
+// follow sends a Gateway's configuration to the proxy Pod, and then keeps it up to date. It returns the reason why the
 // stream ended.
 func (s *proxyStream) follow(ctx context.Context, gateway types.NamespacedName, first *request, requests <-chan *request) error {
 	if err := s.handle(first); err != nil {

@@ -155,7 +155,7 @@ func validateAuditSizes(p *Parameters, data map[string]string) field.ErrorList {
 }
 
 func (p *Parameters) isMemoryLimitBelow(bytes int64) bool {
-	// An exact comparison with a quantity such as 1e999999999 takes minutes.
+	// Compare approximately, because an exact comparison with a quantity such as 1e999999999 takes minutes.
 	limit := p.Resources.Limits.Memory()
 	return !limit.IsZero() && limit.AsApproximateFloat64() < float64(bytes)
 }

@@ -51,7 +51,7 @@ func readAuditReport(lease *coordinationv1.Lease) (_ auditReport, isConnected bo
 	return auditReport{r.Load.CanReport, r.Load.AuditLog.Process != "", r.Load.AuditLog.Destination}, true
 }
 
-// auditReportChanged reports whether a Lease update matters to the audit log rollout, which filters out the frequent
+// auditReportChanged reports whether a Lease update matters to the audit log rollout. It returns false for the frequent
 // updates that only concern load. A load report can be large, so it is not decoded for a Gateway without an audit log.
 func (r *reconciler) auditReportChanged(e event.UpdateEvent) bool {
 	if len(r.ofLease(context.Background(), e.ObjectNew)) == 0 {
@@ -102,13 +102,13 @@ func (r *reconciler) stageAuditLog(ctx context.Context, d *dataPlane) error {
 	return nil
 }
 
-// stageAuditDestination makes the wanted destination the confirmed destination once the proxy Pods have switched to it.
-// While they have yet to switch, it puts the running Deployment's endpoint and Secret back into the parameters.
+// stageAuditDestination confirms the wanted destination once the proxy Pods have switched to it. Until they have, it
+// puts the running Deployment's endpoint and Secret back into the parameters.
 func (d *dataPlane) stageAuditDestination(wanted auditlog.Destination, reports []auditReport, running *appsv1.Deployment) {
 	canSwitch := slices.ContainsFunc(reports, func(r auditReport) bool { return r.canSwitch })
 	isPending := slices.ContainsFunc(reports, func(r auditReport) bool { return !r.hasReported || r.canSwitch && r.destination != wanted.ID })
-	// An upgrade can arrive together with a wrong endpoint. So the configured image has to be fully rolled out before
-	// it counts as too old to switch destinations.
+	// A Gangway upgrade can arrive together with a wrong audit endpoint. So the configured image has to be fully rolled
+	// out before it counts as too old to switch the audit log's destination.
 	isImageTooOld := len(reports) > 0 && !canSwitch && !isPending && hasRolledOut(running, d.parameters.Image)
 	switch current := auditTargetOf(&running.Spec.Template.Spec); {
 	case d.auditDestination != nil && d.auditDestination.ID == wanted.ID:

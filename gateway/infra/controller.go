@@ -345,8 +345,8 @@ func (r *reconciler) renewSecret(ctx context.Context, d dataPlane, existing *cor
 	return r.apply(ctx, d.gateway, secret)
 }
 
-// deleteExcept deletes the Gateway's data plane objects, except for the objects with the given name and its prefixed
-// Service. Objects with another name were created for a previous GatewayClass.
+// deleteExcept deletes the Gateway's data plane objects, except for the objects with the given name and the Service
+// named prefixedServiceName(name). Objects with another name were created for a previous GatewayClass.
 func (r *reconciler) deleteExcept(ctx context.Context, gateway *gatewayv1.Gateway, name string) error {
 	for _, list := range kinds() {
 		if err := r.owned.List(ctx, list, client.InNamespace(gateway.Namespace), client.MatchingLabels{names.LabelGateway: gateway.Name}); err != nil {

@@ -73,8 +73,8 @@ const (
 )
 
 // DefaultParameters returns the parameters of a GatewayClass without parametersRef. An empty image means the control
-// plane's image. By default, a Gateway cannot choose the program that runs, or its nodes, priority and Secrets, because
-// the Gateway's author may not be allowed to create Pods.
+// plane's image. By default, a Gateway cannot choose which program its proxy Pods run, or their nodes, priority and
+// Secrets, because the Gateway's author may not be allowed to create Pods.
 func DefaultParameters(image string, replicas int32) Parameters {
 	return Parameters{
 		Proxy: ProxyGangway, Image: image, Replicas: replicas, ServiceType: corev1.ServiceTypeLoadBalancer,
@@ -241,8 +241,8 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 			errs = append(errs, invalidValue(key, cmp.Or(data[key], p.Settings[key]), `is not supported when proxy is envoy; set it to "", or set proxy to gangway`))
 		}
 	}
-	// Check only a policy in this ConfigMap: a Gateway may choose ClusterIP although its GatewayClass sets a policy for
-	// the other Service types.
+	// Check the traffic policy only if this ConfigMap sets it. A Gateway may choose ClusterIP although its GatewayClass
+	// sets a traffic policy for the other Service types.
 	if policy, set := data[keyTrafficPolicy]; set && p.ServiceType == corev1.ServiceTypeClusterIP {
 		errs = append(errs, invalidValue(keyTrafficPolicy, policy, "has no effect when serviceType is ClusterIP; remove it, or use NodePort or LoadBalancer"))
 	}

@@ -34,8 +34,8 @@ func (r *reconciler) applyService(ctx context.Context, gateway *gatewayv1.Gatewa
 	return r.apply(ctx, gateway, prefixed)
 }
 
-// prefixedServiceName returns a name that starts with a letter. The hash keeps Gateway 70b from taking the Service name of
-// Gateway gateway-70b.
+// prefixedServiceName returns a Service name that starts with a letter. It adds a hash, so that a Gateway named "70b"
+// does not take the Service name of a Gateway named "gateway-70b".
 func prefixedServiceName(name string) string {
 	prefixed, hash := "gateway-"+name, fmt.Sprintf("-%.4x", sha256.Sum256([]byte(name)))
 	return prefixed[:min(len(prefixed), names.MaxLength-len(hash))] + hash

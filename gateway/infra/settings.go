@@ -19,8 +19,8 @@ import (
 // setting describes a parameter that becomes a gangway-proxy flag.
 type setting struct {
 	flag string
-	// parse returns the flag's value, or the rule that the parameter breaks. If the value is empty, the flag is
-	// omitted.
+	// parse converts a parameter's text to the flag's value. If the text is invalid, it returns the validation rule
+	// that the text breaks. If the value is empty, the flag is omitted.
 	parse func(text string) (value, rule string)
 }
 
@@ -102,8 +102,8 @@ func (p *Parameters) drainTimeout() time.Duration {
 	case p.DrainTimeout != 0:
 		return p.DrainTimeout
 	case p.Proxy == ProxyEnvoy:
-		// Envoy's default is short, because its Pods wait for the whole time even without requests, which also delays
-		// draining their node.
+		// The default for Envoy is short, because its Pods wait for the whole timeout even if they have no requests.
+		// That wait also delays draining their node.
 		return time.Minute
 	default:
 		return 10 * time.Minute
@@ -143,7 +143,7 @@ func number(least, most int64) func(string) (string, string) {
 func size(least, most string) func(string) (string, string) {
 	return func(text string) (string, string) {
 		rule := fmt.Sprintf("must be a number of bytes from %s to %s, for example 512Ki", least, most)
-		if strings.ContainsAny(text, "eE") { // Computing with 1e999999999 takes minutes.
+		if strings.ContainsAny(text, "eE") { // Reject exponents, because computing with a quantity such as 1e999999999 takes minutes.
 			return "", rule
 		}
 		q, err := resource.ParseQuantity(text)

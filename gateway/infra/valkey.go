@@ -38,8 +38,8 @@ import (
 const (
 	// builtInValkey is the name of the built-in Valkey's Service and Secret, in the control plane's namespace.
 	builtInValkey = "gangway-gateway-store"
-	// valkeyResync is how often the users are written to the server again. This fixes a server whose container
-	// restarted with a users file that the kubelet had not updated yet.
+	// valkeyResync is how often the Valkey users are written to the running server again. This repairs a server whose
+	// container restarted before the kubelet had updated its users file.
 	valkeyResync = 10 * time.Second
 
 	// annotationStoreUser marks a Secret that contains a Valkey user. Without it, the Secret would not be updated when

@@ -75,7 +75,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		r.Version = last.Version
 	}
 	if !load.CanReport {
-		load.AuditLog = last.AuditLog // Until the first report on this connection, a zero state would claim that the audit log is off.
+		load.AuditLog = last.AuditLog // Keep the last known state until the first report on this connection, because the zero value would mean that the audit log is off.
 	}
 	load.CanReport = load.CanReport || last.CanReport
 	if load.Awaited {

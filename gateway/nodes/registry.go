@@ -217,9 +217,9 @@ func (r *Registry) reconcile(ctx context.Context, name string) (reconcile.Result
 	return reconcile.Result{}, nil
 }
 
-// next returns the waiting proxy Pod that should enter the queue next, and prefers urgent changes. An error, or a
-// request for a model that is scaled to zero, must not wait until the configuration versions of all other proxy Pods
-// are written.
+// next returns the waiting proxy Pod that should enter the queue next. It prefers a Pod with an urgent change, such as
+// an error or a request for a model that is scaled to zero. Such a change must not wait until the configuration
+// versions of all other proxy Pods are written.
 func (r *Registry) next() (name string, ok bool) {
 	for name = range r.waiting {
 		if r.nodes[name].urgent {

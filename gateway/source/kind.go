@@ -79,8 +79,9 @@ func (k *kind[T]) watch(ctx context.Context) {
 		}()
 	}
 	if k.crd != "" {
-		// Only a missing CRD proves that there are no objects. A starting API server does not serve all kinds at once,
-		// and a translation without the HTTPRoutes would remove them from all proxy Pods.
+		// Only a missing CRD proves that there are no objects of this kind. A kind that is not served yet does not,
+		// because a starting API server does not serve all kinds at once. A translation without the HTTPRoutes would
+		// remove them from all proxy Pods.
 		err := crdwatch.Await(ctx, k.manager, k.example, sync.OnceFunc(func() {
 			log.Info("Waiting until the kind is served", "reason", "the CustomResourceDefinition "+k.crd+" is not installed, or is too old")
 			k.isKnown()

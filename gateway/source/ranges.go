@@ -65,10 +65,10 @@ func hasURL(policy metav1.Object) bool {
 	return false
 }
 
-// reportedRanges returns the public address ranges that belong to the cluster. The addresses of individual Services and
-// of the models' Pods cover clusters that have no ServiceCIDRs, or whose network plugin ignores podCIDRs.
-// EndpointSlices and externalIPs are ignored, because a team could use them to claim the address of another team's
-// provider.
+// reportedRanges returns the public address ranges that belong to the cluster. It includes the addresses of individual
+// Services and of the models' Pods, because a cluster may have no ServiceCIDRs, and its network plugin may ignore
+// podCIDRs. EndpointSlices and externalIPs are ignored, because a team could use them to claim the address of another
+// team's provider.
 func reportedRanges(r *translate.Resources, cidrs []*networkingv1.ServiceCIDR, nodes []*corev1.Node) []netip.Prefix {
 	var found []string
 	for _, c := range cidrs {

@@ -135,9 +135,9 @@ func (r *referenced[T]) objects(ctx context.Context, references sets.Set[referen
 	return objects, nil
 }
 
-// object returns the named object, and reads it from the API server unless the given version is cached. It returns an
-// error if a later attempt may succeed, because a translation without a certificate would remove the certificate's
-// listener from the data plane.
+// object returns the named object, and reads it from the API server unless the given version is cached. If the read
+// fails and a later attempt may succeed, it returns an error instead of treating the object as missing. A translation
+// without a certificate would remove the certificate's listener from the data plane.
 func (r *referenced[T]) object(ctx context.Context, name types.NamespacedName, version string) (_ versioned[T], exists bool, _ error) {
 	last, known := r.read[name]
 	if known && last.version == version {

@@ -26,8 +26,8 @@ const (
 // changes collects the Gateways and ListenerSets whose status must be written.
 type changes struct {
 	objects []client.Object
-	// counted contains the objects whose status differs only in the counts of attached routes and ListenerSets. counts
-	// contains those counts.
+	// The counted field lists the objects whose status has changed only in the numbers of attached routes and
+	// ListenerSets. The counts field holds those numbers.
 	counted []client.Object
 	counts  []int32
 }

@@ -71,8 +71,8 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	next := g.DeepCopy()
 	next.Status = d.merge(g, translated, programmed)
 	if loss := meta.FindStatusCondition(translated.Conditions, conditions.AuditRecordsLost); loss != nil {
-		// A further loss does not change the condition's status, so merging would keep the transition time of the first
-		// loss.
+		// Replace the merged condition. A further loss of audit records does not change the condition's status, so
+		// merging would keep the transition time of the first loss.
 		*meta.FindStatusCondition(next.Status.Conditions, loss.Type) = *loss
 	}
 	next.Status.Addresses = d.addresses()

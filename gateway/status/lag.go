@@ -32,8 +32,8 @@ type outdatedDataPlane struct{ pod, version string }
 // clock restarts with each version, because during continuous changes, a Pod that keeps up is always slightly behind.
 type lag map[outdatedDataPlane]time.Time
 
-// update returns a new lag for the proxy Pods that are currently outdated. Pods that were already outdated with the
-// same version keep their time, and the others get the time seen.
+// update returns a new lag for the proxy Pods that are currently outdated. A Pod that was already outdated with the
+// same version keeps its time. For the other Pods, the time is the seen argument.
 func (l lag) update(planes []outdatedDataPlane, seen time.Time) lag {
 	next := lag{}
 	for _, p := range planes {

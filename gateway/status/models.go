@@ -32,9 +32,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// The leader tells the manager what proxy Pods have reported to any replica: which models can scale to zero, and which
-// Pods are drained or hung. It writes this to each model's own HTTPRoute, so that it does not need permission to change
-// models.
+// The control plane's leader tells the manager what proxy Pods have reported to any control plane replica: which models
+// can scale to zero, and which Pods are drained or hung. The leader writes this to each model's own HTTPRoute, so that
+// it does not need permission to change models.
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get;list;watch
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=patch

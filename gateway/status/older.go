@@ -63,9 +63,9 @@ func isIgnoredByEnvoy(o client.Object, gateway *gatewayv1.GatewayStatus) bool {
 	return !isTokenPolicy && gateway != nil && meta.IsStatusConditionTrue(gateway.Conditions, names.ConditionEnvoy)
 }
 
-// addOlderDataPlanes handles objects that use a newField. It extends the message of each accepted status entry with the
-// name of a proxy Pod that does not support the field, if there is such a Pod. It returns the delay until the next
-// check, or 0 for objects without a newField.
+// addOlderDataPlanes reports outdated proxy Pods in the status of an object that uses a newField. If a proxy Pod does
+// not support the field, the Pod's name is added to the message of each accepted status entry for its Gateway. It
+// returns the delay until the next check, or 0 for objects without a newField.
 func (w *Writer) addOlderDataPlanes(ctx context.Context, result *translate.Result, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	field := newFieldOf(o)
 	if field == nil {

@@ -83,7 +83,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if err := policies.Register(mgr.GetScheme()); err != nil {
 		return nil, err
 	}
-	// The manager's cache would contain all Leases, including node Leases, which change every 10 seconds.
+	// Use a separate cache with a label selector. The manager's cache would contain all Leases, including node Leases,
+	// which change every 10 seconds.
 	ofGateways, err := labels.NewRequirement(gatewayv1.GatewayNameLabelKey, selection.Exists, nil)
 	if err != nil {
 		return nil, err
@@ -179,8 +180,8 @@ func (w *Writer) triggerShared(last, result *translate.Result) {
 	}
 }
 
-// changed returns the keys whose values differ between last and next. same may return false for values that are equal
-// but come from different objects.
+// changed returns the keys whose values differ between the last and next maps. It compares values with the function
+// named same, which may return false for values that are equal but come from different objects.
 func changed[K comparable, V any](last, next map[K][]V, same func(a, b V) bool) []K {
 	var keys []K
 	for key, value := range next {

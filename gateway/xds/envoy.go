@@ -51,15 +51,16 @@ const maxEnvoyPods = 8
 type envoyCache struct {
 	mu       sync.Mutex
 	clusters *collection[upstream]
-	// listeners is valid only for the current value of filters, and hosts only for the current value of affinities.
+	// The cached listeners are valid only for the current value of the filters field. The cached hosts are valid only
+	// for the current value of the affinities field.
 	listeners  map[envoyPod]*collection[ir.Listener]
 	filters    *collection[ir.Filter]
 	hosts      *collection[host]
 	affinities map[string]affinity
 }
 
-// adapt replaces the entries in sets that differ for Envoy with Envoy's version of r's resources. It returns Envoy's
-// hosts.
+// adapt replaces some entries of the sets argument with Envoy's version of the resources in r, wherever that version
+// differs. It returns Envoy's hosts.
 func (c *envoyCache) adapt(r *Resources, sets map[string]*Set, pod envoyPod) (*collection[host], error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

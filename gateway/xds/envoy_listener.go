@@ -130,8 +130,8 @@ func tuneTLS(c *tlsv3.DownstreamTlsContext) error {
 func tunePicker(p *extprocv3.ExternalProcessor) error {
 	p.MessageTimeout = durationpb.New(pickerTimeout)
 	p.StatusOnError = &typev3.HttpStatus{Code: typev3.StatusCode_ServiceUnavailable}
-	// Send the response body too. Envoy closes the stream after the last part that it has to send, and the picker
-	// interprets that as the end of the request.
+	// Send the response body to the picker too. Envoy closes its stream to the picker after the last part that it has
+	// to send, and the picker interprets that as the end of the request.
 	p.ProcessingMode.ResponseBodyMode = extprocv3.ProcessingMode_FULL_DUPLEX_STREAMED
 	p.ProcessingMode.ResponseTrailerMode = extprocv3.ProcessingMode_SEND
 	return nil

@@ -104,8 +104,8 @@ func (r *Resources) For(clientFeatures []string) (map[string]*Set, error) {
 	return sets.(func() (map[string]*Set, error))()
 }
 
-// servable returns the resource Sets for a proxy variant, in which the routes that the variant cannot serve are
-// replaced by routes that respond with status 503.
+// servable returns the resource Sets for a proxy variant. Each route that the variant cannot serve is replaced by a
+// route that responds with status 503.
 func (r *Resources) servable(v variant) (map[string]*Set, error) {
 	sets, all := maps.Clone(r.Sets), r.hosts
 	if v.envoy {

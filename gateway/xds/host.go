@@ -77,9 +77,9 @@ func routeConfiguration(name string) *routev3.RouteConfiguration {
 // unchanged Routes from last.
 func virtualHost(h, last *host) (*discoveryv3.Resource, error) { return h.encode(last, nil) }
 
-// encode returns the VirtualHost resource for a host, and reuses the encoding of unchanged Routes from last. If adapt
-// is not nil, it modifies each newly encoded Route. It also runs for invalid Routes, whose replacement must still match
-// the same requests.
+// encode returns the VirtualHost resource for a host. It reuses the encoding of unchanged Routes from the last
+// argument. If the adapt function is not nil, it is called to modify each newly encoded Route. That includes invalid
+// Routes, whose replacement must still match the same requests.
 func (h *host) encode(last *host, adapt func(*routev3.Route, *ir.Route) error) (*discoveryv3.Resource, error) {
 	known := map[*ir.Route]encodedRoute{}
 	if last != nil {

@@ -47,8 +47,8 @@ func setFilters(out *routev3.Route, refs []ir.FilterRef) {
 	addHint(&out.Metadata, "filters", structpb.NewListValue(list))
 }
 
-// secretsWith returns the xDS Secrets for a proxy that supports the filters for which has returns true. The proxy does
-// not get the credentials of other filters.
+// secretsWith returns the xDS Secrets for a proxy. The has function reports whether that proxy supports a filter. The
+// proxy does not get the credentials of the filters that it does not support.
 func (r *Resources) secretsWith(has func(filter string) bool) *Set {
 	secrets := slices.Clip(r.secrets.set.Resources)
 	for i := range r.filters.sources {

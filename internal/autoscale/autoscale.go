@@ -111,8 +111,8 @@ type History struct {
 	// highs tracks the recent maximum of the request count, and lows tracks the minimum by storing negated counts.
 	// floors tracks the number of replicas that must stay regardless of the load.
 	highs, lows, floors peaks
-	// onlyFor tracks the recent maximum and minimum of Observation.OnlyFor for each Side, as highs and lows do for all
-	// requests.
+	// onlyFor tracks the recent maximum and minimum of Observation.OnlyFor for each Side of a rollout. The highs and
+	// lows fields above do the same for all requests.
 	onlyFor [Sides]struct{ highs, lows peaks }
 	backlog backlog
 	loading loading
@@ -176,8 +176,9 @@ func Decide(p Policy, m History, o Observation) (Decision, History) {
 	return d, m
 }
 
-// stabilizationTime returns how long a rise that could be random variation must last before it adds replicas. The time
-// follows the average request duration, because requests that overlap by chance keep the count high for that long.
+// stabilizationTime returns how long a rise in requests must last before the autoscaler adds replicas, if the rise
+// could be random variation. The time follows the average request duration, because requests that overlap by chance
+// keep the request count high for that long.
 func stabilizationTime(o Observation) time.Duration {
 	if o.Finished == 0 {
 		return recentWindow
@@ -209,8 +210,8 @@ func (m History) observe(p Policy, o Observation) History {
 	if lacksRequests {
 		o.Requests, o.OnlyFor = m.last.Requests, m.last.OnlyFor
 	}
-	// While all replicas are loading, requests fail immediately, so their number says nothing about the load. Replicas
-	// that lack capacity are an exception, because they may never serve.
+	// While all replicas are loading, requests fail immediately, so the number of requests says nothing about the load.
+	// The model does not count as down if its replicas lack capacity, because they may never serve.
 	isDown := o.Serving == 0 && !o.ScaledToZero && !o.LacksCapacity
 	// At most half of the replicas are removed within one Delay. Replicas that are new to this History are all kept for
 	// a whole Delay before they can count as unnecessary.

@@ -48,7 +48,7 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 		// The reports were incomplete, so these requests may have been piling up unobserved for a long time.
 		return backlog{began: o.Time.Add(-3 * maxTrend), settles: o.Time.Add(minTrend), trend: trend{o}, hasPiledUp: true}
 	case isNew && last.Time.IsZero():
-		return backlog{began: o.Time, trend: trend{o}} // This is the first Observation after Fresh, so it counts immediately.
+		return backlog{began: o.Time, trend: trend{o}} // This is the first Observation of a History that Fresh has returned, so its requests count immediately.
 	case isNew:
 		return backlog{began: o.Time, settles: o.Time.Add(reportRampUp + minTrend), trend: trend{o}}
 	}

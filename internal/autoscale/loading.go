@@ -6,8 +6,9 @@ import (
 )
 
 const (
-	// assumedLoadingTime is used until a replica's loading time has been measured. It is short for a large model on
-	// purpose: too long an estimate would prevent scale-ups, so it would never be corrected.
+	// assumedLoadingTime is used until a replica's loading time has been measured. It is deliberately short for a large
+	// model. An estimate that is too long would prevent scale-ups, and without a scale-up the estimate would never be
+	// corrected.
 	assumedLoadingTime = 2 * time.Minute
 	// maxLoadingTime caps the expected loading time, so that a replica that crashed for hours before it served is not
 	// treated as typical.
@@ -27,8 +28,8 @@ type loading struct {
 	mayCancel bool
 }
 
-// follow returns the state updated with the Observation o. forBurst is true if any replicas added since the last
-// Observation were added for what could be a single burst.
+// follow returns the state updated with the Observation o. If replicas were added since the last Observation, forBurst
+// says whether they were added for what could be a single burst of requests.
 func (l loading) follow(last, o Observation, forBurst bool) loading {
 	idle := loading{measured: l.measured}
 	wereAdded := !last.Time.IsZero() && o.Replicas > last.Replicas

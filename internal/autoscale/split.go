@@ -69,8 +69,8 @@ func (p Policy) useful(replicas int, l nameLoad) (requests int) {
 	return min(l.all, requests)
 }
 
-// smallestAsUseful lowers the replica count to, but not below from, for as long as the smaller count handles equally
-// many requests. This is rule 1 of Split.
+// smallestAsUseful starts at the replica count in the to argument, and lowers it for as long as the smaller count
+// handles equally many requests. It does not go below the from argument. This is rule 1 of Split.
 func (p Policy) smallestAsUseful(from, to int, l nameLoad) int {
 	for to > from && p.useful(to-1, l) == p.useful(to, l) {
 		to--
@@ -87,8 +87,8 @@ func (p Policy) whileUseful(replicas int, l nameLoad) int {
 	return replicas
 }
 
-// keptFor returns the lowest replica count at which a Side can handle as many of its requests as it does at the given
-// count. This is rule 3 of Split.
+// keptFor returns the lowest replica count at which a Side can still handle as many of its requests as it does with the
+// count in the replicas argument. This is rule 3 of Split.
 func (p Policy) keptFor(side Side, requests, replicas int) int {
 	taken := min(requests, p.capacity(replicas)[side])
 	for replicas > 0 && p.capacity(replicas - 1)[side] >= taken {
@@ -97,15 +97,16 @@ func (p Policy) keptFor(side Side, requests, replicas int) int {
 	return replicas
 }
 
-// applySplit corrects a Decision with the three rules of Split. counted is the number of requests that count toward a
-// scale-up. keep is how long the requests that only one Side can serve keep that Side's replicas from being removed.
+// applySplit corrects a Decision with the three rules of Split. The counted argument is the number of requests that
+// count toward a scale-up. The keep argument is how long a Side's replicas are kept after requests that only this Side
+// can serve.
 func (m History) applySplit(p Policy, d Decision, counted int, keep time.Duration) Decision {
 	o := m.last
 	lasting, present := nameLoad{all: counted}, nameLoad{o.OnlyFor, o.Demand()}
 	for side, h := range m.onlyFor {
 		lasting.only[side] = -h.lows.within(o.Time, stabilizationTime(o))
 	}
-	// The requests that cause a surge can be too recent to appear in lasting.
+	// The requests that cause a surge can be too recent to appear in the lasting variable.
 	cause := lasting
 	if n := p.smallestAsUseful(max(o.Replicas, p.Min), d.Replicas, present); n < d.Replicas && o.OnlyFor != [Sides]int{} {
 		d.Replicas, d.AboveMax, cause = n, false, present

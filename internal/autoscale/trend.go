@@ -96,9 +96,10 @@ func (t trend) offeredLoad(p Policy) float64 {
 	return (running+turnedAway)/float64(len(t)) + growth*seconds
 }
 
-// runningIn estimates how many requests the engines are actually processing, given that the serving replicas are meant
-// to handle served requests. Open requests can also be waiting inside the engines: the whole backlog does if the
-// Gateway has no queue, and prefill calls do even if it has a queue.
+// runningIn estimates how many requests the engines are actually processing. The served argument is the number of
+// requests that the serving replicas are meant to handle. Not all open requests count, because some can be waiting
+// inside the engines. The whole backlog waits there if the Gateway has no queue, and prefill calls wait there even if
+// it has a queue.
 func runningIn(o Observation, served int) int {
 	if o.Waiting > 0 {
 		return min(o.Open, 2*served)

@@ -33,7 +33,7 @@ const (
 )
 
 // barriersOn returns, for each node, what keeps the shape's Pods off that node, including a ResourceClaim that is
-// allocated on another node. A taint, selector or node state whose Barrier equals lifted is ignored.
+// allocated on another node. A taint, selector or node state is ignored if its Barrier equals the lifted argument.
 func (sh podShape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
 	found := barriers(sh.example, sh.requests, nodes, lifted)
 	for i := range nodes {
@@ -44,8 +44,8 @@ func (sh podShape) barriersOn(nodes []Node, lifted Barrier) []Barrier {
 	return found
 }
 
-// barriers returns, for each node, the first reason why the Pod cannot be scheduled there, or the zero Barrier. A
-// barrier that equals lifted is ignored.
+// barriers returns, for each node, the first reason why the Pod cannot be scheduled there, or the zero Barrier. It
+// ignores a barrier that equals the lifted argument.
 func barriers(pod *corev1.Pod, requests Amounts, nodes []Node, lifted Barrier) []Barrier {
 	affinity := nodeaffinity.GetRequiredNodeAffinity(pod)
 	tolerations := slices.Clone(pod.Spec.Tolerations)
@@ -77,8 +77,7 @@ var stateTaints = map[string]BarrierKind{
 // untolerated returns a Barrier for each of the node's taints that prevents scheduling and that the tolerations do not
 // cover.
 func (n *Node) untolerated(tolerations []corev1.Toleration) (found []Barrier) {
-	// taints includes the taints for a NotReady or cordoned node right away, because Kubernetes adds them only after a
-	// delay.
+	// Add the taints for a NotReady or cordoned node right away, because Kubernetes adds them only after a delay.
 	var taints []corev1.Taint
 	if !n.isReady() && !slices.ContainsFunc(n.Spec.Taints, func(t corev1.Taint) bool { return stateTaints[t.Key] == NotReady }) {
 		taints = append(taints, corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoSchedule})

@@ -29,8 +29,8 @@ type Cluster struct {
 	// devices of such a driver in their status.
 	fromClaims map[corev1.ResourceName]bool
 
-	// released contains the Pods, including the fake Pods that represent ResourceClaims, whose DRA devices Without has
-	// freed.
+	// The released field contains the Pods whose DRA devices the Without method has freed. That includes the fake Pods
+	// that represent ResourceClaims.
 	released sets.Set[*corev1.Pod]
 	// assumed lists, for each node, the free DRA devices that pending Pods are assumed to take.
 	assumed map[string][]*dra.Device

@@ -26,8 +26,8 @@ type offer struct {
 	// own.
 	products      []string
 	hasPartitions bool
-	// An offer without devices sets one of these fields. problem is why the request cannot be satisfied, and uncounted
-	// is why the estimate leaves the request to the scheduler.
+	// An offer without devices sets one of these fields. The problem field says why the request cannot be satisfied.
+	// The uncounted field says why the estimate leaves the request to the scheduler.
 	problem   *claimProblem
 	uncounted string
 	// selectorFailure is the error of a selector that fails on some devices and matches others.
@@ -107,7 +107,7 @@ func distinct[T ~string](all []*dra.Device, property func(*dra.Device) T) []T {
 // explainNoDevices returns why a request cannot get any device. matches and err are the results of Catalog.Select.
 func explainNoDevices(catalog *dra.Catalog, r *resourcev1.DeviceSubRequest, matches []*dra.Device, err error) *claimProblem {
 	const lack, changeSelectors = "matching devices", "use a claim with other selectors"
-	inClass, _ := catalog.Select(r.DeviceClassName, nil) // err already covers a failure of the class's selectors.
+	inClass, _ := catalog.Select(r.DeviceClassName, nil) // Ignore the error, because the err argument already covers a failure of the class's selectors.
 	switch {
 	case errors.Is(err, dra.ErrNoClass):
 		p := newProblem("a DeviceClass", fmt.Sprintf("DeviceClass %s does not exist", r.DeviceClassName), "install the DRA driver that provides this class")

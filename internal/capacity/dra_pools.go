@@ -184,7 +184,7 @@ func (c *Cluster) addSurplus(sh *podShape, index int) {
 	}
 }
 
-// heldOn returns the DRA devices that are still in use on a node if the holders in released are removed. It includes
+// heldOn returns the DRA devices that would still be in use on a node without the Pods in the released set. It includes
 // the devices that pending Pods are assumed to take.
 func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*dra.Device {
 	held := c.assumed[node]
@@ -196,7 +196,8 @@ func (c *Cluster) heldOn(node string, released sets.Set[*corev1.Pod]) []*dra.Dev
 	return held
 }
 
-// countDevices stores in into how many devices of each pool are available on a node while the held devices are in use.
+// countDevices counts how many devices of each pool are available on a node while the held devices are in use. It
+// stores the counts in the into argument.
 func (c *Cluster) countDevices(node string, held []*dra.Device, into Amounts) {
 	for name, p := range c.pools {
 		if len(p[node]) > 0 {
@@ -225,8 +226,8 @@ func (c *Cluster) release(gone func(*corev1.Pod) bool) {
 	}
 }
 
-// keepDevicesHeld marks DRA devices as in use again in c, which must be a result of before.Without. Only the removed
-// Pods' other resources stay free.
+// keepDevicesHeld marks the DRA devices that Without has freed as in use again. c must be the result of calling Without
+// on the before argument. Only the removed Pods' other resources stay free.
 func (c *Cluster) keepDevicesHeld(before *Cluster) {
 	if len(c.pools) == 0 {
 		return
@@ -263,8 +264,8 @@ func (c *Cluster) holdersOn(node *Node, resource corev1.ResourceName, skip func(
 	}
 }
 
-// assumeDevices marks free DRA devices on a node as taken by one Pod of the shape. It prefers the devices in the pools
-// of contested, which are the devices that another query needs.
+// assumeDevices marks free DRA devices on a node as taken by one Pod of the shape. The pools of the contested argument
+// contain the devices that another query needs, and assumeDevices takes those devices first.
 func (c *Cluster) assumeDevices(sh *podShape, node *Node, contested *Cluster) {
 	sh.candidatesOn(node, func(_ deviceRequest, candidates []*dra.Device, count int64) {
 		var preferred []*dra.Device

@@ -71,9 +71,9 @@ func (d *DRA) takenByClaims(pod *corev1.Pod, measure claimMeasure) (sum int64) {
 	return sum
 }
 
-// withClaimUses returns podUses, the quota usage of a namespace's Pods, with the usage of its existing ResourceClaims
-// added. countsPods is true if podUses already includes the extended resources for which the scheduler has created
-// claims.
+// withClaimUses adds the quota usage of a namespace's existing ResourceClaims to podUses, which is the usage of the
+// namespace's Pods, and returns the result. countsPods is true if podUses already includes the extended resources for
+// which the scheduler has created claims.
 func (d *DRA) withClaimUses(podUses []limitUse, namespace string, measure claimMeasure, countsPods bool) (uses []limitUse) {
 	byPod := map[*corev1.Pod]int64{}
 	for _, u := range podUses {
@@ -92,7 +92,8 @@ func (d *DRA) withClaimUses(podUses []limitUse, namespace string, measure claimM
 		}
 	}
 	for pod, amount := range byPod {
-		// If the quota has rejected a Pod's claim, the Pod must not be listed as a user, or its request would count as already granted.
+		// If the quota has rejected a Pod's ResourceClaim, the Pod must not be listed as using the quota. Otherwise,
+		// its request would count as already granted.
 		if amount > 0 {
 			uses = append(uses, limitUse{pod: pod, amount: amount})
 		}

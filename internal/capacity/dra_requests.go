@@ -17,7 +17,7 @@ import (
 
 // claimProblem is a reason why a Pod cannot get its DRA devices, no matter how many are free.
 type claimProblem struct {
-	// lack completes the phrase "waiting for", and why is a sentence that explains the problem.
+	// The lack field completes the phrase "waiting for". The why field is a sentence that explains the problem.
 	lack, why string
 	fixes     []string
 	// lacksGPUDriver is true if the first suggested fix is to install a DRA driver for GPUs. driver is the driver's name, if it is

@@ -54,7 +54,8 @@ func (f *Footprint) Nodes() sets.Set[string] {
 type Fit struct {
 	shapes    []podShape
 	isPartial bool
-	// cluster provides the pools of DRA devices, and released contains the device holders that are currently removed.
+	// cluster provides the pools of DRA devices. The released field contains the holders of devices that are currently
+	// treated as removed.
 	cluster  *Cluster
 	released sets.Set[*corev1.Pod]
 	// resources lists the resources that the Pods request. The Fit stores amounts as slices in this order, which is

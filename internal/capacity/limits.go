@@ -39,8 +39,8 @@ type Rules struct {
 // Unread records the namespaces in which the objects of one kind could not be read.
 type Unread struct {
 	Any bool
-	// Except is the only namespace that could be read even though Any is true. It is empty if no namespace could be
-	// read.
+	// Except names the one namespace whose objects could be read although the Any field is true. It is empty if no
+	// namespace could be read.
 	Except string
 }
 
@@ -95,8 +95,8 @@ type limitUse struct {
 	isReserved bool
 }
 
-// withUnknownPods appends an entry without a Pod for the usage that a quota's or queue's status reports beyond the
-// known uses.
+// withUnknownPods appends an entry for the usage that a quota or queue reports in its status, but that the known uses
+// do not account for. The entry has no Pod.
 func withUnknownPods(uses []limitUse, reported int64) []limitUse {
 	for _, u := range uses {
 		if !u.isReserved {
@@ -190,12 +190,14 @@ func (l Limits) FirstExceeded(pods []*corev1.Pod) *Limit {
 	return nil
 }
 
-// podContribution is an existing Pod's contribution to an Excess. used is what the Pod adds to Used. alreadyHeld is
-// what it subtracts from Needed, because it is one of the Pods being checked and is already counted.
+// podContribution is an existing Pod's contribution to an Excess. The used field is what the Pod adds to Excess.Used.
+// The alreadyHeld field is what the Pod subtracts from Excess.Needed if it is one of the Pods being checked, because
+// its usage is already counted.
 type podContribution struct{ used, alreadyHeld int64 }
 
-// count returns how much of the limit the Pods need beyond what they already use, and how much is in use apart from
-// that need. The Pods in gone are ignored. If visit is not nil, it is called for each known Pod whose usage is counted.
+// count returns how much of the limit the Pods need beyond what they already use, and how much of the limit is already
+// in use. It ignores the Pods in the gone argument. If visit is not nil, it is called for each known Pod whose usage is
+// counted.
 func (l limit) count(pods []*corev1.Pod, gone sets.Set[*corev1.Pod], visit func(*corev1.Pod, podContribution)) Excess {
 	e := Excess{Limit: l.Limit}
 	asked, heedsReservations := map[identity]int64{}, false

@@ -38,7 +38,7 @@ func (c *Cluster) HasRoomToMove(m Move, all []corev1.Pod) bool {
 		}
 	}
 	// A volume or an affinity may restrict the Pods to their current nodes. If the estimate ignores such a constraint,
-	// no competing Pod may be able to take those nodes.
+	// reject the move if a competing Pod could take those nodes.
 	if counted, q := after.newQuery(recreated); len(counted.notCounted(recreated, q)) > 0 && after.couldTakeNodesOf(m.Pods, competitors) {
 		return false
 	}

@@ -38,8 +38,8 @@ func OwnerOf(pod *corev1.Pod) modelinfo.ID {
 	return modelinfo.ID{Namespace: pod.Namespace, Kind: strings.ToLower(controller.Kind), Name: controller.Name}
 }
 
-// Owner identifies the workload that a Pod belongs to. The alias preserves the field name Holder.Owner, which is public
-// through the released explain.Observed.
+// Owner identifies the workload that a Pod belongs to. The type alias preserves the field name Holder.Owner, which is
+// part of the public API through explain.Observed.
 type Owner = modelinfo.ID
 
 // Holder is a workload, and the amount of a resource that its Pods use.

@@ -113,8 +113,9 @@ type placementSearch struct {
 	nodes  []candidate
 	// left is the number of Pods of each shape that are not assigned to a node yet.
 	left []int
-	// failed caches dead ends. It maps a value of left to the lowest node index for which those Pods are known not to
-	// fit on that node and the later nodes.
+	// The failed field caches dead ends of the search. Its key is a value of the left field, which counts the
+	// unassigned Pods of each shape. Its value is the lowest index i for which these Pods are known not to fit on
+	// nodes[i:].
 	failed map[string]int
 	steps  int
 }
@@ -190,7 +191,7 @@ func (s *placementSearch) fill(node, shape int) bool {
 	most := min(s.left[shape], s.nodes[node].slots[shape], free.countFits(requests))
 	fewest := 0
 	if shape == len(s.shapes)-1 {
-		fewest = most // No other Pod could use what the last shape leaves free.
+		fewest = most // This is the last shape, so no other Pod could use the capacity that it leaves free on this node. Try only the largest count.
 	}
 	for n := most; n >= fewest && s.steps <= maxSteps; n-- {
 		free.add(requests, -n)

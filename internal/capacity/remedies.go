@@ -54,9 +54,9 @@ func (c *Cluster) remedies(q fitQuery, s Shortage, self modelinfo.ID) Remedies {
 	return r
 }
 
-// spreading returns the query with each Pod that requests more than the amount most of a resource split into several
-// Pods that request that amount. It ignores the other resources of the split Pods, because it is unknown what the
-// smaller Pods would request.
+// spreading returns a copy of the query in which large Pods are split into smaller Pods. A Pod is split if its request
+// for the resource exceeds the most argument, and each resulting Pod requests exactly that amount. The other resources
+// of a split Pod are ignored, because it is unknown what the smaller Pods would request.
 func (q fitQuery) spreading(resource corev1.ResourceName, most int64) fitQuery {
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {

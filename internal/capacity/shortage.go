@@ -138,9 +138,9 @@ func (c *Cluster) cause(q fitQuery) (Cause, corev1.ResourceName) {
 	return Held, q.lacking()
 }
 
-// lacking returns the resource that keeps the Pods from fitting. It adds one resource at a time, scarcest kind first,
-// until the Pods do not fit. So a node with free GPUs and no free memory lacks memory, and a node with neither lacks
-// GPUs.
+// lacking returns the resource that keeps the Pods from fitting. It repeats the fit check with one more resource each
+// time, scarcest kind first, until the Pods do not fit. So a node with free GPUs and no free memory lacks memory, and a
+// node with neither lacks GPUs.
 func (q fitQuery) lacking() corev1.ResourceName {
 	names := q.resources()
 	for i, name := range names {
@@ -151,8 +151,8 @@ func (q fitQuery) lacking() corev1.ResourceName {
 	return names[0]
 }
 
-// largestWithScarcer returns the largest amount of a resource among the nodes that offer too little of it for a Pod,
-// but enough of that Pod's scarcer resources, such as GPUs.
+// largestWithScarcer returns the largest amount of a resource that a single node offers. It considers only the nodes
+// that offer too little of that resource for a Pod, but enough of that Pod's scarcer resources, such as GPUs.
 func (c *Cluster) largestWithScarcer(q fitQuery, resource corev1.ResourceName) (largest int64) {
 	names := q.resources()
 	scarcer := q.countingOnly(names[:slices.Index(names, resource)])
@@ -167,7 +167,7 @@ func (c *Cluster) largestWithScarcer(q fitQuery, resource corev1.ResourceName) (
 }
 
 // matching returns the indexes of the nodes that, if they were empty, could run one of the Pods that request the
-// resource. It also counts, by barrier, the nodes that are large enough but excluded.
+// resource. It also counts the nodes that are large enough but excluded, grouped by the Barrier that excludes them.
 func (c *Cluster) matching(q fitQuery, resource corev1.ResourceName) (nodes []int, barriers map[Barrier]int) {
 	barriers = map[Barrier]int{}
 	for i := range c.Nodes {

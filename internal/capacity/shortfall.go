@@ -16,11 +16,11 @@ type Shortfall struct {
 }
 
 // WithShortfalls returns a copy of the cluster with an extra limit for each shortfall. The waiting Pod exceeds that
-// limit until enough Pods are removed to cover the shortfall. The keys of Held must point into pods, the slice that the
-// cluster was built from.
+// limit until enough Pods are removed to cover the shortfall. The pods argument is the slice that the cluster was built
+// from, and the keys of Shortfall.Held must point into it.
 //
-// WithShortfalls is not a method because Cluster appears in released signatures, so a method would make Shortfall part
-// of the released API too.
+// WithShortfalls is not a method because Cluster appears in signatures of the released Go API, so a method would make
+// Shortfall part of that API too.
 func WithShortfalls(c *Cluster, waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
 	if len(shortfalls) == 0 {
 		return c

@@ -88,8 +88,9 @@ func (v View) ExplainLimits(pods []*corev1.Pod) Account {
 	return v.Limits.explain(pods, v.HolderScalers)
 }
 
-// combineFixes merges the fixes for a node shortage with the fixes for exceeded quotas and queues. If both exist, it
-// appends the first fix in limits to each fix that only helps with the nodes.
+// combineFixes merges the fixes for a node shortage (the nodes argument) with the fixes for exceeded quotas and queues
+// (the limits argument). If there are fixes of both kinds, it appends the first fix for the limits to each fix that
+// only helps with the nodes.
 func combineFixes(nodes, limits []string) (both []string) {
 	if len(nodes) == 0 || len(limits) == 0 {
 		return slices.Concat(nodes, limits)
@@ -154,8 +155,8 @@ func describeUncounted(names []string) []string {
 	return []string{"not counted: " + strings.Join(names, ", ")}
 }
 
-// holders returns a sentence that names the workloads, among those visible to the user, that use the scarcest resource
-// that the Pods need. It returns nil if there are none.
+// holders returns a sentence that names the workloads that use the scarcest resource that the Pods need. It considers
+// only the workloads that the user can see, and returns nil if there are none.
 func (v View) holders(pods []*corev1.Pod) []string {
 	resource := v.DRA.sumOfRequests(pods).names()[0]
 	var visible []*corev1.Pod

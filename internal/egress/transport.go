@@ -94,8 +94,8 @@ func NewTransport(w Options, template *http.Transport) *Transport {
 	return t
 }
 
-// newTLSConfig returns a TLS configuration that trusts the PEM-encoded CAs in authorities, or the system's CAs if
-// authorities is empty. In both cases, it also trusts the CAs in further.
+// newTLSConfig returns a TLS configuration that trusts the PEM-encoded CAs in the authorities argument, or the system's
+// CAs if that argument is empty. In both cases, it also trusts the CAs in the further argument.
 func newTLSConfig(authorities, further string) *tls.Config {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if authorities == "" && further == "" {

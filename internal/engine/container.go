@@ -42,7 +42,8 @@ func likeliestContainer(containers []corev1.Container) int {
 	if len(containers) <= 1 {
 		return 0
 	}
-	// A sidecar can have the engine's image or name, but it would not request devices while the engine requests none.
+	// A sidecar can have the engine's image or name. However, it would not request devices in a Pod whose engine
+	// requests none.
 	likeliest := 0
 	for i := range containers {
 		if likelihood(&containers[i]) > likelihood(&containers[likeliest]) {

@@ -75,8 +75,8 @@ type Engine struct {
 
 	// isEntrypointOf reports whether an image's entrypoint is known to start the server without adding any flags.
 	isEntrypointOf func(image string) bool
-	// isLateModel reports whether word is the positional model argument, even though it comes after the arguments in
-	// before.
+	// isLateModel reports whether a word is the positional model argument even though it follows other arguments, which
+	// the before parameter lists.
 	isLateModel func(before []string, word string) bool
 	// checksNames reports whether a server rejects requests for model names that its flags do not list.
 	checksNames func(*Server) bool

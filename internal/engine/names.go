@@ -51,9 +51,13 @@ func (n Names) Lists(name string) bool {
 // Refuses reports whether the server is known to reject requests for a model name.
 func (n Names) Refuses(name string) bool { return n.Others == OthersRefused && !n.Lists(name) }
 
-// MayLack reports whether the server might not serve a model name: either it is known to reject the name, or it checks
-// names and does not list a name that one of the given revisions lists. That is reason enough to prefer the other
-// revision. If the server's own base name is unknown, it is assumed to have the same base name as the other revisions.
+// MayLack reports whether the server might not serve a model name. That is true in two cases:
+//
+//   - The server is known to reject the name.
+//   - The server checks names and does not list this name, but one of the given revisions does. That is reason enough
+//     to prefer the other revision.
+//
+// If the server's own base name is unknown, it is assumed to have the same base name as the other revisions.
 func (n Names) MayLack(name string, revisions ...Names) bool {
 	comesFirst := func(other Names) bool {
 		return slices.Contains(other.Adapters, name) || len(n.Base) > 0 && slices.Contains(other.Base, name)
@@ -61,8 +65,9 @@ func (n Names) MayLack(name string, revisions ...Names) bool {
 	return n.Refuses(name) || n.Others != OthersAccepted && !n.Lists(name) && slices.ContainsFunc(revisions, comesFirst)
 }
 
-// Lacks is a stricter form of MayLack, which is certain enough to report an error. A server that loads adapters at
-// runtime could have any adapter, but is unlikely to have an adapter with another revision's base model name.
+// Lacks is a stricter form of MayLack. Its result is certain enough to be reported as an error. A server that loads
+// adapters at runtime could have any adapter, but is unlikely to have an adapter that is named like another revision's
+// base model.
 func (n Names) Lacks(name string, revisions ...Names) bool {
 	isOfModel := slices.ContainsFunc(revisions, func(other Names) bool { return slices.Contains(other.Base, name) })
 	return n.MayLack(name, revisions...) && (n.Others > OthersLoaded || n.Others == OthersLoaded && isOfModel)

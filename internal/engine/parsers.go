@@ -9,9 +9,9 @@ const (
 	VLLMAutoToolsFlag = "--enable-auto-tool-choice"
 )
 
-// DroppedParserFlags returns the tool-calling and reasoning flags that the server before had, and that s lacks even
-// though its engine supports them. It returns nil if the flags may have moved to a wrapper, a config file or a
-// variable.
+// DroppedParserFlags returns the tool-calling and reasoning flags that an earlier server (the before argument) had, and
+// that s lacks even though its engine supports them. It returns nil if the flags may have moved to a wrapper, a config
+// file or a variable.
 func (s *Server) DroppedParserFlags(before *Server) (dropped []string) {
 	if s.Engine == nil || s.call.form == hidden || s.call.mayHideFlags() {
 		return nil

@@ -52,9 +52,10 @@ func (s *Server) ListensLocally() bool {
 	return s.LocalFlag() != "" || s.ShowsAllFlags() && s.Engine.listensLocally && !s.Has(HostFlag)
 }
 
-// RequestPort returns the port on which this server's Pod accepts requests. ofRoute is the port of the current spec's
-// route, and newest is the current spec's server for the same role, or nil. A revision does not record which of its
-// ports the route used, so an older Pod receives requests on the port that corresponds to the newest server's port.
+// RequestPort returns the port on which this server's Pod accepts requests. The ofRoute argument is the port of the
+// current spec's route. The newest argument is the current spec's server for the same role, or nil. A revision does not
+// record which of its ports the route used, so an older Pod receives requests on the port that corresponds to the
+// newest server's port.
 func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 	if newest == nil || newest == s {
 		return s.portFor(ofRoute)

@@ -79,8 +79,8 @@ func (e *Engine) Read(template *workloadv1alpha1.PodTemplateSpec, index int, rol
 	return s
 }
 
-// Behind returns a copy of a worker's Server with the fields that depend on its entry Pod: HasOwnCluster, IsHeadless
-// and TakesRequests.
+// Behind returns a copy of a worker's Server in which the fields that depend on the entry Pod are set: HasOwnCluster,
+// IsHeadless and TakesRequests.
 func (s *Server) Behind(entry *Server) *Server {
 	worker := *s
 	worker.HasOwnCluster, worker.IsHeadless = entry.HasOwnCluster, !entry.Ranks().AreOnWorkers() || !s.Ranks().AreOnWorkers()

@@ -24,14 +24,14 @@ type Setting struct {
 	Need   Need
 }
 
-// Need determines what a Pod plugin does with a Setting if it cannot see all of the user's flags, or cannot append to
-// them.
+// Need determines what a Pod plugin does with a Setting if the plugin cannot see all of the user's flags, or cannot
+// append to them.
 type Need int
 
 const (
 	// Optional means that the plugin silently omits the setting if it cannot safely add it.
 	Optional Need = iota
-	// Required means that the plugin omits the setting with a warning if it cannot safely add it.
+	// Required means that the plugin warns if it has to omit the setting because it cannot safely add it.
 	Required
 	// PerReplica is like Required, but the plugin adds the setting even if --config is used, because a file that all
 	// Pods share cannot contain the value.

@@ -176,7 +176,7 @@ const (
 
 // BootstrapPort returns the port on which decode servers contact an SGLang prefill server. The port comes from the
 // annotation, or else from the last --disaggregation-bootstrap-port flag. If that text is not a port number, for
-// example because it is a variable, BootstrapPort returns the default port, and returns the text as unreadable.
+// example because it is a variable, BootstrapPort returns the default port, with the text as its second result.
 func BootstrapPort(t *workloadv1alpha1.PodTemplateSpec) (port int, unreadable string) {
 	var text string
 	for i := range t.Spec.Containers {
@@ -243,13 +243,13 @@ func defaultBackend(s *Server) string {
 }
 
 // mooncakeTCPLimits holds the environment variables that let a prompt of any length fit into Mooncake's TCP transfer
-// queue. SGLang queues one entry for each combination of layer, keys or values, and contiguous range of the KV cache.
-// By default, Mooncake fails a request with more than 2,048 entries, and SGLang then considers the decode server dead.
-// A chat with a 28-layer model reaches that number after a few dozen turns.
+// queue. For each layer and each contiguous range of the KV cache, SGLang queues one entry for the keys and one for the
+// values. By default, Mooncake fails a request with more than 2,048 entries, and SGLang then considers the decode
+// server dead. A chat with a 28-layer model reaches that number after a few dozen turns.
 //
 // Even the longest queue that Mooncake allows is too short for a long prompt in a fragmented cache. So SGLang is also
-// told to send the prompt in batches, which are small enough that the batches of its four threads fit together for up
-// to 127 layers.
+// told to send the prompt in batches. For a model with up to 127 layers, the batches of SGLang's four threads fit into
+// the queue together.
 var mooncakeTCPLimits = []corev1.EnvVar{
 	{Name: "MC_TCP_MAX_QUEUED_TRANSFERS_PER_PEER", Value: "65535"},
 	{Name: "SGLANG_MOONCAKE_MAX_TRANSFER_BATCH_INDICES", Value: "64"},

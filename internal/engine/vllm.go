@@ -111,8 +111,8 @@ var (
 	vllmNameList = regexp.MustCompile(`^--(served|lora|api.k|ignore)`)
 )
 
-// vllmIsLateModel reports whether word is the positional model argument, because it cannot be a value of the preceding
-// flag. When in doubt, it treats the word as a flag's value.
+// vllmIsLateModel reports whether the word argument is the positional model argument. That is the case if it cannot be
+// a value of the preceding flag. When in doubt, it treats the word as a flag's value.
 func vllmIsLateModel(before []string, word string) bool {
 	if last := before[len(before)-1]; commandline.IsFlag(last) {
 		return !vllmTakesValue(last)
@@ -227,7 +227,7 @@ func vllmVariables(s *Server, c *corev1.Container) []corev1.EnvVar {
 		period, failures := cmp.Or(p.PeriodSeconds, ProbePeriodSeconds), cmp.Or(p.FailureThreshold, ProbeFailureThreshold)
 		seconds = max(seconds, int64(p.InitialDelaySeconds)+int64(period)*int64(failures))
 	}
-	const longest = math.MaxInt32 / 1000 // vLLM passes milliseconds to ZeroMQ.
+	const longest = math.MaxInt32 / 1000 // vLLM passes this timeout to ZeroMQ in milliseconds, which must fit in an int32.
 	return []corev1.EnvVar{{Name: "VLLM_ENGINE_READY_TIMEOUT_S", Value: strconv.FormatInt(min(seconds, longest), 10)}}
 }
 

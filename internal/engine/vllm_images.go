@@ -56,9 +56,9 @@ func TakesVLLMCachedTokens(image string, command []string) bool {
 	return support == Supported || support == SupportUnknown && RunsVLLMServe(image, command)
 }
 
-// vllmSupportSince returns whether an image accepts a flag that was added in vLLM 0.firstMinor, based on the image's
-// tag. A wrong Supported would keep the Pods from starting, so a tag that may be a vendor's own product version yields
-// SupportUnknown.
+// vllmSupportSince uses an image's tag to tell whether the image accepts a flag that was added in vLLM version
+// 0.firstMinor. Returning Supported by mistake would keep the Pods from starting, so a tag that may be a vendor's own
+// product version yields SupportUnknown.
 func vllmSupportSince(firstMinor int, image string) Support {
 	m := versionedImage.FindStringSubmatch(image)
 	if m == nil {

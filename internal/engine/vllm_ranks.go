@@ -140,8 +140,8 @@ func vllmSupervisorPort(c call) int32 {
 	return 0
 }
 
-// LacksLocalSize reports whether vLLM is certain to fail at startup because it needs --data-parallel-size-local, the
-// number of ranks in its Pod, which the user has not set and only a Pod plugin would add.
+// LacksLocalSize reports whether vLLM is certain to fail at startup for lack of --data-parallel-size-local, which sets
+// the number of ranks in its Pod. In that case, the user has not set the flag, and only a Pod plugin would add it.
 func (s *Server) LacksLocalSize() bool {
 	if s.Engine != VLLM || !s.ShowsAllFlags() || s.Has(vllmLocalSize...) {
 		return false

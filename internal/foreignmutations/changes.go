@@ -77,8 +77,8 @@ var essentialFields = map[string][]string{
 	"PodDisruptionBudget": {"spec.selector"},
 }
 
-// protectedPrefixes lists, by kind, the field path prefixes under which it is a HarmfulChange for admission to change
-// or remove any value that was sent.
+// protectedPrefixes lists field path prefixes by kind. If admission changes or removes any value that was sent under
+// one of these prefixes, that is a HarmfulChange.
 var protectedPrefixes = map[string][]string{
 	"Secret": {"data."},
 	"Pod": {

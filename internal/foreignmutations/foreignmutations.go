@@ -20,14 +20,14 @@ import (
 )
 
 const (
-	// keepFor is how long an object's recorded changes are kept after their last renewal, which can be up to renewAfter
-	// before their last use. It is longer than the resync period.
+	// keepFor is how long an object's recorded changes are kept after their last renewal. That renewal can be up to
+	// renewAfter earlier than their last use. keepFor is longer than the resync period.
 	keepFor = 24 * time.Hour
 	// renewAfter is the minimum interval between renewals of a record that is in use. It is needed because the cache
 	// keeps an entry for each renewal until that renewal expires.
 	renewAfter = time.Hour
-	// retryAfter is how long to wait before retrying a write that suffered a HarmfulChange, to find out whether the
-	// policy has been removed.
+	// retryAfter is how long to wait before retrying a write to which an admission webhook or policy made a
+	// HarmfulChange. The retry shows whether that webhook or policy has been removed.
 	retryAfter = time.Minute
 )
 
@@ -95,9 +95,9 @@ func (t *Tracker) last(obj Object) (w write, known bool) {
 	return w, true
 }
 
-// AsSent returns a copy of an observed object in which admission's changes to the last write are undone, so that it can
-// be compared with the desired object. It returns observed itself if there is nothing to undo. If changes were undone
-// and that write had a *HarmfulChange, it is returned as the error.
+// AsSent returns a copy of an observed object without the changes that admission control made to the last write, so
+// that it can be compared with the desired object. It returns the object itself if there is nothing to undo. If changes
+// were undone and that write had a *HarmfulChange, AsSent returns the *HarmfulChange as the error.
 func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	w, known := m.last(observed)
 	if !known {
@@ -129,9 +129,10 @@ func AsSent[T Object](m *Tracker, observed T) (T, error) {
 	return sent, w.harmful
 }
 
-// Repeats reports whether an update is redundant, because every value that it would change was sent before, and
-// admission turned it into the value that is stored now. In that case, the error is the earlier write's *HarmfulChange,
-// if it had one. read fetches the stored object. If read fails, Repeats returns false, so that the API server decides.
+// Repeats reports whether an update is redundant. That is the case if every value that the update would change was sent
+// before, and admission turned it into the value that is stored now. The error is then the earlier write's
+// *HarmfulChange, if it had one. The read function fetches the stored object. If it fails, Repeats returns false, so
+// that the API server decides.
 func Repeats[T Object](m *Tracker, wanted T, read func(T) error) (bool, error) {
 	w, known := m.last(wanted)
 	if !known {

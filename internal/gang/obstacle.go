@@ -15,8 +15,8 @@ const (
 	OtherObstacle ObstacleKind = iota
 	// TopologyConstraint means that the Pods must run close to each other.
 	TopologyConstraint
-	// ClusterReserved means that other waiting gangs may have reserved the cluster's resources. It is a guess that is
-	// valid only if the nodes have free capacity, which the controller does not know.
+	// ClusterReserved means that other waiting gangs may have reserved the cluster's resources. This is a guess. It is
+	// valid only if the nodes have free capacity, and the controller does not know whether they do.
 	ClusterReserved
 	// QueueShortage means that running Pods use too much of the queue's capability.
 	QueueShortage
@@ -62,8 +62,8 @@ func (all Obstacles) MostSpecific() (kind ObstacleKind) {
 	return kind
 }
 
-// ObstacleClassifier is a Scheduler that knows the kinds of its obstacles. The method is not part of Scheduler, because released
-// types expose that interface.
+// ObstacleClassifier is a Scheduler that knows the kinds of its obstacles. The method is not part of Scheduler, because
+// types in Gangway's released Go API expose that interface.
 type ObstacleClassifier interface {
 	// ClassifyObstacles is like Scheduler.Diagnose, but also returns the kind of each obstacle.
 	ClassifyObstacles(gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles)

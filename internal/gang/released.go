@@ -1,7 +1,8 @@
 package gang
 
-// External programs cannot import this package, but they can reach a Scheduler through released fields such as
-// state.GangSupport.Scheduler. This file declares the planner types that they need in order to call its methods.
+// External programs cannot import this package, but they can reach a Scheduler through fields of Gangway's released Go
+// API, such as state.GangSupport.Scheduler. This file declares the planner types that they need in order to call its
+// methods.
 
 import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"

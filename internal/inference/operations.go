@@ -72,7 +72,7 @@ type Operation struct {
 	ResponseID string
 }
 
-// The names of the operations between which the data plane translates.
+// These are the names of the operations between which the data plane translates.
 const (
 	Chat        = "chat/completions"
 	Responses   = "responses"

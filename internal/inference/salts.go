@@ -5,14 +5,15 @@ import (
 	"strings"
 )
 
-// saltedOperations read cache_salt in vLLM 0.36.0 or SGLang 1.0.1. The operations that render a request are left out, because
-// they do not use the cache, and their response would reveal the salt.
+// saltedOperations lists the operations that read cache_salt in vLLM 0.36.0 or SGLang 1.0.1. The operations that render
+// a request are left out, because they do not use the cache, and their response would reveal the salt.
 var saltedOperations = slices.Concat(
 	// Both engines use the salt.
 	[]string{Chat, "completions", Responses, Messages, "invocations"},
 	// Only SGLang has this operation.
 	[]string{"generate"},
-	// Only vLLM uses the salt. SGLang ignores it, except that it rejects a decision with an unknown field.
+	// Only vLLM uses the salt. SGLang ignores it, except in the decisions operation, where it rejects a request with an
+	// unknown field.
 	strings.Fields("chat/completions/batch inference/v1/generate embeddings embed pooling classify score rerank generative_scoring decisions systemone"),
 )
 

@@ -33,8 +33,8 @@ func (o *Operation) SequencesPerPrompt(p *payload.Request) int64 {
 	if o.Work != Generates {
 		return 1
 	}
-	// llama.cpp reads n and n_cmpl on each of its paths, and old versions of vLLM generate best_of completions in order
-	// to return n.
+	// llama.cpp reads the fields n and n_cmpl on each of its API paths. Old versions of vLLM generate as many
+	// completions as best_of specifies, and return n of them.
 	n, _ := p.Int(payload.N)
 	nCmpl, _ := p.Int(payload.NCmpl)
 	bestOf, _ := p.Int(payload.BestOf)

@@ -52,9 +52,9 @@ func (l Limit) Check(spec *workloadv1alpha1.ModelServingSpec, pods, others int64
 }
 
 // CheckStored is like Check, but for a stored model that may already have Pods. A model passes if it needs at most 1.5
-// times its existing Pods. A model that has already been started may also use the garbage collector's headroom, so that
-// it can regain the Pods that it lost in a rollout, in a failure or by scaling to zero. all lists the models, and is
-// called only if they are needed.
+// times as many Pods as it has. A model that has already been started may also use the garbage collector's headroom, so
+// that it can regain the Pods that it lost in a rollout, in a failure or by scaling to zero. The all function lists the
+// models, and is called only if they are needed.
 func (l Limit) CheckStored(ms *workloadv1alpha1.ModelServing, pods, existing int64, all func() []workloadv1alpha1.ModelServing) error {
 	if l <= 0 || pods <= existing*3/2 {
 		return nil
@@ -78,9 +78,9 @@ func (l Limit) Others(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.
 	return bytes
 }
 
-// beingCreated returns the bytes for the Pods that are being created for other models, and that their status does not
-// count yet. Without this, models that are applied together would each find the same memory free. Of two new models,
-// the older one has priority.
+// beingCreated returns the memory in bytes for the Pods that are being created for other models, and that those models'
+// status does not count yet. Without this, models that are applied together would each count the same memory as free.
+// Of two new models, the older one has priority.
 func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
 	for i := range all {
 		other := &all[i]
@@ -128,9 +128,9 @@ func isOlder(a, b *workloadv1alpha1.ModelServing) bool {
 
 func isStarted(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.CurrentRevision != "" }
 
-// isCreatingPods reports whether a model's missing Pods are expected to be created, with no known obstacle. Once the
-// controller has seen the spec, a quota, a policy or a closed queue shows up as a different reason on the Ready
-// condition.
+// isCreatingPods reports whether a model's missing Pods are expected to be created, with no known obstacle. An obstacle
+// such as a quota, a policy or a closed queue changes the reason of the Ready condition, but only after the controller
+// has seen the spec.
 func isCreatingPods(ms *workloadv1alpha1.ModelServing) bool {
 	if ms.DeletionTimestamp != nil || meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
 		return false

@@ -24,8 +24,8 @@ func LeavesFailingNodes(spec *workloadv1alpha1.ModelServingSpec) bool {
 	return ptr.Deref(spec.Template.LeaveFailingNodes, spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
 }
 
-// MayMoveSoon reports whether a replica is close to moving to another node: it needs at most one more failed startup,
-// or a node to move to.
+// MayMoveSoon reports whether a replica is close to moving to another node. That is the case if it needs at most one
+// more failed startup, or only lacks a node to move to.
 func MayMoveSoon(r *workloadv1alpha1.FailedStartsStatus) bool {
 	isHeld := r.State == workloadv1alpha1.ReasonRevisionUnproven || r.State == workloadv1alpha1.ReasonAnotherReplicaMoves
 	isNearLimit := func(n workloadv1alpha1.NodeFailuresStatus) bool { return n.Count >= MaxFailedStarts-1 }

@@ -10,9 +10,9 @@ import (
 type Template struct {
 	// SchedulerName is set on every Pod.
 	SchedulerName string
-	// Roles have their Name, EntryTemplate, WorkerReplicas and WorkerTemplate set. Replicas is not part of the
-	// revision's data: it is the value from when this was the update revision, or nil if that is unknown. Use
-	// revision.RoleReplicas for the desired number.
+	// Roles have their Name, EntryTemplate, WorkerReplicas and WorkerTemplate fields set. A role's Replicas field is
+	// not part of the revision's data. It holds the count from the time when this revision was the update revision, or
+	// nil if that count is unknown. Use revision.RoleReplicas for the desired number.
 	Roles []workloadv1alpha1.Role
 	// Plugins are the plugins that take effect, in canonical form.
 	Plugins []workloadv1alpha1.PluginSpec

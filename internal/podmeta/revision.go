@@ -17,11 +17,12 @@ func AlternativeRevision(name string, n int) string {
 	return name + "-" + strconv.Itoa(n)
 }
 
-// FindRevision returns the owner's ControllerRevision that has this name or one of its alternatives, or nil if there is none.
-// get returns nil if no object has the name.
+// FindRevision returns the owner's ControllerRevision that has this name or one of its alternatives (see
+// AlternativeRevision), or nil if there is none. The get function returns nil if no object has the name.
 //
-// A Pod records only the hash of its revision, so the caller cannot know which of the names was used. The search ends at the first
-// free alternative. It continues if the original name is free, because the object that took that name may have been deleted since.
+// A Pod records only the hash of its revision, so the caller cannot know which of the names was used. The search ends
+// at the first alternative name that is unused. It continues if the original name is unused, because the object that
+// took that name may have been deleted since.
 func FindRevision(owner metav1.Object, name string, get func(name string) (*appsv1.ControllerRevision, error)) (*appsv1.ControllerRevision, error) {
 	candidate := name
 	for n := 1; ; n++ {

@@ -40,8 +40,8 @@ func (b *buffer) charge(budget Budget, added int) error {
 	return err
 }
 
-// add appends a chunk of the body to a retained buffer. Otherwise it borrows the chunk without copying, until retain or
-// free is called.
+// add adds a chunk of the body to the buffer. If the buffer is retained, add appends a copy of the chunk. Otherwise it
+// borrows the chunk without copying, until retain or free is called.
 func (b *buffer) add(part []byte) {
 	if b.open = true; !b.retained {
 		b.received = part

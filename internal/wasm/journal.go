@@ -38,7 +38,7 @@ type stepKind uint8
 const (
 	stepCall     stepKind = iota // args holds the callback's arguments.
 	stepAllocate                 // args holds the allocation size.
-	stepWrite                    // args holds the address, and the bounds in journal.data.
+	stepWrite                    // args holds the address that was written to, and the bounds of the written bytes in journal.data.
 	stepReturn                   // args holds the result of a host function.
 )
 

@@ -40,7 +40,7 @@ func (m *linearMemory) Reallocate(size uint64) []byte {
 func (m *linearMemory) Free() { m.bytes = nil }
 
 // view returns a range of the module's memory for reading, without copying it. The slice is valid until the module runs
-// again, which a call to give can cause.
+// again. Calling the give function can run the module.
 func (in *instance) view(address, size uint64) ([]byte, bool) {
 	return in.module.Memory().Read(uint32(address), uint32(size))
 }

@@ -75,8 +75,8 @@ type Plugin struct {
 // slot holds one running instance of a plugin. Its lock guards the instance, its predecessors and their Streams.
 type slot struct {
 	sync.Mutex
-	// instance accepts new requests. draining is its predecessor, which only finishes the requests that it had when it
-	// was replaced.
+	// The instance field is the instance that accepts new requests. The draining field is its predecessor, which only
+	// finishes the requests that it had when it was replaced.
 	instance, draining *instance
 	nextStart          time.Time
 	maxMemory          int64

@@ -55,8 +55,8 @@ var (
 	errNoQueues  = errors.New("plugins cannot use queues")
 )
 
-// unsupported explains why certain host functions always fail. They return a status that SDKs tolerate, which does not
-// reveal the cause.
+// unsupported maps certain host functions that always fail to the cause of their failure. These functions return a
+// status that SDKs tolerate, and that status does not reveal the cause.
 var unsupported = map[string]error{
 	"proxy_http_call":             errNoNetwork,
 	"proxy_grpc_call":             errNoNetwork,

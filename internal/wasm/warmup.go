@@ -11,7 +11,8 @@ import (
 // succeed.
 //
 // An instance's callbacks may therefore exceed their limits by a total of warmUpTime. A plugin that loops forever would
-// get this allowance again with each new instance, so after it runs out, the slot grants no allowance for warmUpPause.
+// get this allowance again with each new instance. So once an instance has used up its allowance, its slot does not
+// grant another until warmUpPause has passed.
 const (
 	warmUpTime  = time.Second
 	warmUpPause = 30 * time.Second
@@ -66,8 +67,8 @@ func (in *instance) runWithWarmUp(call step, limit time.Duration) error {
 }
 
 // needsReplacement reports whether the instance has had a failed callback, and a new instance would serve better. A
-// warmed-up instance is kept while warm-ups are paused. Its replacement could not warm up and would fail every request,
-// just because one request made the plugin loop.
+// warmed-up instance is kept while warm-ups are paused, because its replacement could not warm up. The replacement
+// would then fail every request, just because one request made the plugin loop.
 func (in *instance) needsReplacement() bool {
 	if !in.restored {
 		return false

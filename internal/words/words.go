@@ -63,6 +63,6 @@ func Printable(text string) string {
 	}, text)
 }
 
-// ManagerNotRunning is the state of the finding that reports that no manager is running. The console recognizes that
-// finding by this state, because the released type explain.Finding has no field for a cause.
+// ManagerNotRunning is the State of the explain.Finding that reports that no manager is running. The console recognizes
+// the finding by this value, because explain.Finding is part of the released Go API and has no field for a cause.
 const ManagerNotRunning = "not running"

@@ -23,7 +23,7 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 	}
 	spec := *t.Weights
 	if spec.ClaimName != "" && ms.Spec.Weights != nil {
-		spec.Image = ms.Spec.Weights.Image // With a PersistentVolumeClaim, the download image is not part of the revision.
+		spec.Image = ms.Spec.Weights.Image // With a PersistentVolumeClaim, the download image is not part of the revision, so it comes from the current spec.
 	}
 	if slices.Contains(initcontainer.RolesWithoutFiles(t.Roles, &spec), id.Role) {
 		if spec.ClaimName == "" {

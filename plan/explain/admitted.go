@@ -10,9 +10,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
-// withPlannedUpdate returns the planner's updated version of observed if the manager has set the ready condition to
-// True for the current generation. Otherwise it returns observed. If the manager considers the object ready, any
-// remaining difference comes from a mutating admission policy, whose effect only the manager can know.
+// withPlannedUpdate returns the observed object as the planner would update it, if the manager has set the condition
+// named by the ready argument to True for the current generation. Otherwise it returns the object unchanged. Once the
+// manager considers the object ready, any difference between the two versions comes from a mutating admission policy,
+// whose effect only the manager can know.
 func withPlannedUpdate[T action.Object](observed T, writes []action.Sequence, conditions []metav1.Condition, ready string, generation int64) T {
 	c := meta.FindStatusCondition(conditions, ready)
 	isReadyForThisSpec := c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == generation

@@ -55,7 +55,7 @@ type pendingReplica struct {
 }
 
 // pendingGroup describes a ServingGroup that is waiting for nodes. It returns false if the group is not waiting, or has
-// a problem other than a lack of nodes. shown is the problem that f describes.
+// a problem other than a lack of nodes. The shown argument is the problem that the finding f describes.
 func (x *explanation) pendingGroup(g *plan.GroupState, f Finding, shown podproblem.Problem) (pendingReplica, bool) {
 	isIgnored := problemOfGroup(g).Cause == podproblem.IgnoredByScheduler
 	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnored)
@@ -128,7 +128,7 @@ func firstReplicas(pods []*corev1.Pod) []*corev1.Pod {
 }
 
 // replacedBy returns the Pods of the old ServingGroup or role replica that a rollout will remove once the surge in g
-// serves. It returns nil unless g is a surge group, or its role is rolled out with maxSurge.
+// serves. It returns nil unless g is a surge group, or the given role is rolled out with maxSurge.
 func (x *explanation) replacedBy(g *plan.GroupState, role string) (pods []*corev1.Pod) {
 	hasSurge := func(r workloadv1alpha1.Role) bool { return r.Name == role && isPositive(r.MaxSurge) }
 	switch {
@@ -213,8 +213,8 @@ func (x *explanation) explainPending(waiters []pendingReplica, fewer []string) (
 	return findings
 }
 
-// explainSet explains replicas that are waiting for the same resources. fewer is the advice to scale the model down to
-// the replicas that have nodes.
+// explainSet explains replicas that are waiting for the same resources. The fewer argument holds the advice to scale
+// the model down to the replicas that have nodes.
 func (x *explanation) explainSet(set []pendingReplica, fewer []string) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
@@ -281,8 +281,9 @@ func (x *explanation) surgeRemedies(w pendingReplica) []string {
 	return []string{kueue.StopFirstAdvice(x.needsNewQuota)}
 }
 
-// smallerModelRemedies suggests ways to shrink the model so that it fits. A replacement replica is needed whatever the
-// model's size, so the only suggestion for it is to cancel the node drain, if there is one.
+// smallerModelRemedies suggests ways to shrink the model so that it fits. If the pending replica is a replacement
+// replica, it is needed whatever the model's size. The only suggestion is then to cancel the node drain, if there is
+// one.
 func (x *explanation) smallerModelRemedies(w pendingReplica, fewer []string) (remedies []string) {
 	if w.replacementWait != nil && w.replacementWait.Reason == arbiter.WaitNodeDisruption {
 		return nil

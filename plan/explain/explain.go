@@ -44,9 +44,8 @@ type Answer struct {
 // Finding explains the state of one object, or of several that are in the same state.
 type Finding struct {
 	// Subject is the kind of the objects, such as "ServingGroup" or "Pod".
-	Subject string `json:"subject"`
-	// Names are the names of the objects.
-	Names []string `json:"names,omitempty"`
+	Subject string   `json:"subject"`
+	Names   []string `json:"names,omitempty"`
 	// State says in a few words how the objects differ from the spec, such as "not available".
 	State string `json:"state"`
 	// Why lists the causes of the state.

@@ -46,7 +46,8 @@ func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	return findings
 }
 
-// anyHasServed reports whether any of pods is or has been Ready, and has the same values as like for the given labels.
+// anyHasServed reports whether any of the given Pods is or has been Ready. It considers only the Pods that have the
+// same values for the given labels as the Pod in the like argument.
 func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		differs := func(label string) bool { return pod.Labels[label] != like.Labels[label] }
@@ -55,8 +56,8 @@ func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 }
 
 // failedStarts explains why a role replica fails to start on its node. It relies on the replica's record in
-// status.failedStarts, because the user may not be able to read the nodes that the manager sees. nodeOfUnproven covers
-// a revision that has never served.
+// status.failedStarts, because the user may not be able to read the nodes that the manager sees. A revision that has
+// never served is explained by nodeOfUnproven instead.
 func (x *explanation) failedStarts(r *state.Replica) []Finding {
 	record := x.failedStartsOf(r)
 	findings, failures := x.pastMoves(&record), swapstartup.EngineFailures(r.Pods)
@@ -174,8 +175,9 @@ func (x *explanation) nodeOfUnproven(replicas ...*state.Replica) []Finding {
 	return []Finding{f}
 }
 
-// isPartlyProven reports whether the only sign that an unavailable replica's revision has served is a Pod of another
-// role. It applies to models without leaveFailingNodes, whose status does not record whether a canary has served.
+// isPartlyProven reports whether a replica is unavailable, and only a Pod of another role suggests that its revision
+// has served. It applies to models without leaveFailingNodes, because their status does not record whether a canary has
+// served.
 func (x *explanation) isPartlyProven(r *state.Replica, record *workloadv1alpha1.FailedStartsStatus) bool {
 	return !modelinfo.LeavesFailingNodes(&x.ms.Spec) && !r.Available && len(r.Pods) > 0 && !x.mayBeTheNode(r, record) &&
 		anyHasServed(x.snapshot.Pods, r.Pods[0].Pod, names.LabelRevision, names.LabelEntry)
@@ -214,8 +216,8 @@ func errorOf(failure swapstartup.EngineFailure) string {
 
 func describeError(text string) string { return "the last startup on this node failed with " + text }
 
-// adviceFor returns the advice aboutNode, unless errorText shows that the node is not the cause. In that case, it
-// advises fixing the error.
+// adviceFor returns the advice in the aboutNode argument, unless errorText shows that the node is not the cause. In
+// that case, it advises fixing the error.
 func adviceFor(errorText, aboutNode string) string {
 	if exitlog.IsUnrelatedToNode(errorText) {
 		return "the error points to the model's configuration or to a service that it depends on, not to the node; fix that error if it persists"

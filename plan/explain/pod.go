@@ -162,7 +162,8 @@ func failureOf(g *plan.GroupState, p position) string {
 	return ""
 }
 
-// waitsFor returns the waits of g that apply to the whole group or to the role replica of the Pod at p.
+// waitsFor returns the entries of g.Waits that apply to the whole group, or to the role replica of the Pod at position
+// p.
 func waitsFor(g *plan.GroupState, p position) []action.Wait {
 	return slices.DeleteFunc(slices.Clone(g.Waits), func(w action.Wait) bool { return w.RoleID != "" && w.RoleID != p.roleID })
 }

@@ -78,8 +78,9 @@ func queueOfVLLMService(s vllm.Snapshot, c *metav1.Condition) []Finding {
 	return []Finding{f}
 }
 
-// pastTimeout reports that waitForPodsReady has evicted an earlier Pod, because the Pod that is loading now will probably be
-// evicted too. Only an Event shows this, since the Workload of a single Pod is deleted with that Pod.
+// pastTimeout returns a finding if Kueue's waitForPodsReady timeout has evicted an earlier Pod. That matters because
+// the Pod that is loading now will probably be evicted too. Only an Event shows the eviction, since the Workload of a
+// single Pod is deleted with that Pod.
 func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
 	isLoading := func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) && !state.IsReady(pod) }
 	if !slices.ContainsFunc(activePods(s), isLoading) {

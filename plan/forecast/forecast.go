@@ -146,8 +146,8 @@ type simulation struct {
 	// plans is the number of plans that the simulation may still compute.
 	plans      int
 	lastChange time.Time
-	// nextAttempt is the number of rounds at which repeat next looks for a pattern, and backoff is the length in rounds
-	// of the latest such pause.
+	// nextAttempt is the round count at which the repeat method next looks for a pattern. backoff is the length, in
+	// rounds, of the latest pause between two attempts.
 	nextAttempt, backoff int
 }
 
@@ -224,8 +224,8 @@ func addsRole(ms *workloadv1alpha1.ModelServing) bool {
 }
 
 // recordServingDuringStartup lowers MinServing to the number of groups that serve while the new Pods are not Ready yet.
-// A group needs a role as soon as it has Pods of that role. The next plan would miss that gap, because simulated Pods
-// start immediately.
+// A group needs a role as soon as it has Pods of that role, so it can stop serving until those Pods are Ready. The next
+// plan would miss that gap, because simulated Pods start immediately.
 func (s *simulation) recordServingDuringStartup() {
 	s.MinServing = min(s.MinServing, int(plan.Compute(s.snapshot(), s.now).Status.ServingReplicas))
 }

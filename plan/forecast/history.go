@@ -94,8 +94,8 @@ func stopsPod(a action.Action) bool {
 	return deletesPod || a.Reason == action.ReasonInPlace
 }
 
-// isFinishedBy reports whether writes only complete round r: the round stopped Pods, and the writes create nothing and
-// affect only the round's groups.
+// isFinishedBy reports whether the given writes merely finish what round r began. That is the case if the round stopped
+// Pods, and the writes create nothing and affect only the round's groups.
 func (r round) isFinishedBy(writes []action.Action) bool {
 	return slices.ContainsFunc(r.writes, stopsPod) && !slices.ContainsFunc(writes, func(a action.Action) bool {
 		return a.Verb == action.Create || !slices.Contains(r.step.Groups, a.Object.GetLabels()[names.LabelGroup])

@@ -53,12 +53,13 @@ type pattern struct {
 	pools   map[string]ordinalRange
 }
 
-// ordinalRange holds the lowest and highest ordinals that one period of a pattern writes to in a pool (the groups, or
-// one role's replicas in a group). stride is how much the ordinals decrease with each period.
+// ordinalRange holds the lowest and highest ordinals that one period of a pattern writes to within a pool. A pool is
+// either the ServingGroups, or one role's replicas in a group. The stride field is how much the ordinals decrease with
+// each period.
 type ordinalRange struct{ lowest, highest, stride int }
 
-// findPattern returns the pattern that the last rounds form. ok is false unless they repeat the previous rounds with
-// lower ordinals.
+// findPattern returns the pattern that the rounds in the last argument form. ok is false unless they repeat the rounds
+// in the previous argument, with lower ordinals.
 func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
 	p = pattern{rounds: last, duration: last[len(last)-1].time.Sub(previous[len(last)-1].time), byGroup: byGroup, pools: map[string]ordinalRange{}}
 	for i := range last {
@@ -71,8 +72,9 @@ func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
 	return p, true
 }
 
-// add extends the pattern's ordinal range with a write (the parameter is). It reports whether that write repeats an
-// earlier write (the parameter was) for a lower ordinal, with the same stride as the other writes in its pool.
+// add compares two writes: an earlier one in the was argument, and a later one in the is argument. It extends the
+// pattern's ordinal range with the later write. It reports whether the later write repeats the earlier one for a lower
+// ordinal, with the same stride as the other writes in its pool.
 func (p pattern) add(was, is action.Action) bool {
 	from, known := unitOf(was.Object, p.byGroup)
 	to, _ := unitOf(is.Object, p.byGroup)
@@ -91,8 +93,8 @@ func (p pattern) add(was, is action.Action) bool {
 	return expected == NewWrite(is) && w.stride == from.ordinal-to.ordinal
 }
 
-// shift returns the group and role ID that correspond to the given ones the given number of periods later. It returns
-// them unchanged if they are not in or next to the pattern's ordinal range.
+// shift advances a group and role ID by the given number of periods. It returns the group and role ID that take their
+// place in the pattern by then. They are returned unchanged if they are not in or next to the pattern's ordinal range.
 func (p pattern) shift(group, roleID string, periods int) (string, string) {
 	u, _ := newUnit(group, roleID, p.byGroup)
 	w, ok := p.pools[u.pool]
@@ -160,8 +162,8 @@ func movedName(name, group, roleID, toGroup, toRoleID string) string {
 	return strings.Replace(strings.Replace(name, group+"-"+roleID, group+"-"+toRoleID, 1), group, toGroup, 1)
 }
 
-// moveObject returns a copy of an object in which the values of its labels, annotations and selector are replaced
-// according to values.
+// moveObject returns a copy of an object with new values in its labels, annotations and selector. The values argument
+// maps each old value to its replacement.
 func moveObject(o action.Object, values map[string]string) action.Object {
 	move := func(old map[string]string) map[string]string {
 		updated := maps.Clone(old)

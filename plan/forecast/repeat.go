@@ -17,9 +17,9 @@ import (
 // When a series of rounds has happened twice in a row, differing only in the ordinals, the forecast replays it for the
 // next identical replicas without running the planner.
 //
-// A partition or maxSkew can end the series. Whatever has stopped a role once keeps stopping it as long as the roles
-// advance at the same pace, so it is enough to check that the planner itself produces the series again after the
-// replayed periods. If it does anything else, the replayed periods are discarded.
+// A partition or maxSkew can end the series in the middle of the replay. Such a limit keeps stopping a role once it has
+// stopped it, as long as the roles advance at the same pace. One check after the replay is therefore enough: the
+// planner itself must produce the series again. If it does anything else, the replay is discarded.
 
 // maxPeriod is the largest number of rounds in a repeating series. For example, two roles with 1,000 and 500 replicas
 // that are updated alternately need five rounds.
@@ -41,8 +41,8 @@ func (s *simulation) repeat() {
 	case s.follow(p):
 		s.backoff = 0
 	default:
-		// Back off, because each attempt costs plans, and roles whose sizes have no simple ratio keep changing their
-		// pattern.
+		// Back off, because each attempt has to compute additional plans, and roles whose sizes have no simple ratio
+		// keep changing their pattern.
 		s.backoff = min(2*s.backoff+1, maxPeriod)
 		s.nextAttempt = len(s.rounds) + s.backoff
 	}
@@ -88,8 +88,8 @@ func (s *simulation) follow(p pattern) (advanced bool) {
 	return advanced
 }
 
-// repeatablePeriods returns how many more periods of a pattern would affect only ServingGroups or role replicas that
-// are identical to each other.
+// repeatablePeriods returns how many more times the pattern can repeat while affecting only ServingGroups or role
+// replicas that are identical to each other.
 func (s *simulation) repeatablePeriods(p pattern) int {
 	pods := map[unit][]*corev1.Pod{}
 	for _, pod := range s.pods.list {

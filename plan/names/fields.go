@@ -11,8 +11,8 @@ func RecoveryField(group, roleReplica string) string {
 	return "status.recoveries{" + strings.TrimSuffix(group+"/"+roleReplica, "/") + "}"
 }
 
-// UnitField returns the fieldPath of an Event, other than a recovery Event, about a role replica or, if roleReplica is
-// "", about a ServingGroup.
+// UnitField returns the fieldPath of an Event about a role replica. If roleReplica is "", the Event is about the
+// ServingGroup. UnitField is not for recovery Events.
 func UnitField(group, roleReplica string) string {
 	return "status.groups{" + strings.TrimSuffix(group+"/"+roleReplica, "/") + "}"
 }

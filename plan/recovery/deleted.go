@@ -16,10 +16,12 @@ type Incomplete struct {
 	New bool
 }
 
-// FindDeleted returns the indexes of the role replicas in units that had all of their Pods when the status was last
-// written, and have lost a Pod since. All units belong to one role. had is the number of its replicas that had all Pods
-// then, and has is the number now. If more replicas are incomplete than have lost a Pod, FindDeleted selects the
-// likeliest: first those with a Pod that has been Ready, then those with any Pods, and last those that are new.
+// FindDeleted returns the indexes, in the units argument, of the role replicas that have lost a Pod. These are replicas
+// that had all of their Pods when the status was last written. All units belong to one role. The had argument is the
+// number of the role's replicas that had all Pods then, and the has argument is that number now.
+//
+// If more replicas are incomplete than have lost a Pod, FindDeleted selects the likeliest: first the replicas with a
+// Pod that has been Ready, then the replicas with any Pods, and last the new replicas.
 func FindDeleted(had, has int, units []Incomplete) []int {
 	missing := had - has
 	var order []int

@@ -38,9 +38,9 @@ func (d *decision) escalate() {
 	}
 }
 
-// deadlineOf returns the time by which a recreated role replica must be fully Ready, or zero if it has no deadline. A
-// serving group is not worth recreating for a replica that is waiting for capacity, so in such a group the time until
-// the replica was scheduled does not count.
+// deadlineOf returns the time by which a recreated role replica must be fully Ready, or zero if it has no deadline. In
+// a group that is serving, the time until the replica was scheduled does not count, because such a group is not worth
+// recreating for a replica that is waiting for capacity.
 func (d *decision) deadlineOf(r *Replica) time.Time {
 	rec := d.records[r.ID]
 	onlyLacksNodes := d.Serving && r.Unscheduled

@@ -150,10 +150,11 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 	return nil
 }
 
-// isRestartFailure reports whether the restart of a container that terminated at end is a failure.
+// isRestartFailure reports whether a container's restart is a failure. The end argument is when the container
+// terminated.
 //
-// If the Pod is not Ready, the restart must be the cause, so it must have happened after the Pod was last Ready.
-// Otherwise a failed readiness probe today would count as a failure because of a restart yesterday.
+// If the Pod is not Ready, the restart counts only if it is the cause, so it must have happened after the Pod was last
+// Ready. Otherwise a failed readiness probe today would count as a failure because of a restart yesterday.
 //
 // If the Pod is Ready, the restart counts only if it is recent and there is no grace period. It must also have happened
 // after startup, which is the case if the Pod was already Ready, if all groups were Ready, or if the Pod has no probes

@@ -56,8 +56,8 @@ type Input struct {
 	// DeferEscalation keeps Decide from escalating a role replica's recovery to the whole group. Decide then only sets
 	// Output.EscalationDue, so that the caller can check its budget first.
 	DeferEscalation bool
-	// AllReadySince is a time at which all ServingGroups were Ready, and since which the status has reported nothing
-	// else. It is zero if unknown.
+	// AllReadySince is a time at which all ServingGroups were Ready. The status has not reported any other state since
+	// then. It is zero if unknown.
 	AllReadySince time.Time
 	// Revision is the name of the group's ControllerRevision, or "" if it is unknown.
 	Revision string
@@ -100,8 +100,8 @@ type Output struct {
 	Replicas []string
 	// Pods are the Pods to delete individually, without the rest of their role replica.
 	Pods []*state.Pod
-	// Blocked holds the IDs of the failed role replicas that are waiting for the grace period or the back-off, and ""
-	// for the group itself. No Pods are created in them.
+	// Blocked holds the IDs of the failed role replicas that are waiting for the grace period or the back-off. The key
+	// "" stands for the group itself. No Pods are created in a blocked role replica or group.
 	Blocked map[string]bool
 	// Records is the sorted list that replaces the group's entries in status.recoveries.
 	Records []workloadv1alpha1.RecoveryStatus
@@ -316,8 +316,9 @@ func (d *decision) hasRecordedLoss(unit string) bool {
 	return rec != nil && rec.Lost
 }
 
-// postpone blocks a failed role replica, or the group if unit is "", while its grace period or back-off is not over. It
-// reports whether it did so. It also records that a Pod was deleted, which later snapshots would not show.
+// postpone blocks the recovery of a failed role replica while its grace period or back-off is not over, and reports
+// whether it did so. The unit argument is the role replica's ID, or "" for the whole group. If a Pod was deleted,
+// postpone also records that, because later snapshots would not show it.
 func (d *decision) postpone(unit string, f *failure) bool {
 	at, waits, reason := f.due, action.WaitGracePeriod, "it will be recreated after the grace period"
 	if notBefore := d.records.NotBefore(unit); notBefore.After(at) {

@@ -9,8 +9,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// hasAdditions reports whether role contains every value that is in to but not in from. from and to are two versions of
-// the same role.
+// hasAdditions reports whether role contains every value that a change has added. The from and to arguments are two
+// versions of the same role, before and after that change.
 func hasAdditions(role, from, to workloadv1alpha1.Role) bool {
 	return valuesOf(role).IsSuperset(valuesOf(to).Difference(valuesOf(from)))
 }

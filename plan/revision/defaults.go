@@ -114,8 +114,8 @@ func (e edit) template(owned []*appsv1.ControllerRevision) Template {
 }
 
 func (e edit) templateByRole(running []earlierRevision, isInPlace bool) Template {
-	// Later entries overwrite earlier ones. A role that needs no new image is therefore preferred, and among those, the
-	// role from the update revision.
+	// Later entries in the map overwrite earlier ones. The order of the loops therefore prefers a role that needs no
+	// new image. Among such roles, it prefers the one from the update revision.
 	roles := map[string]workloadv1alpha1.Role{}
 	for _, takesImages := range []bool{isInPlace, false} {
 		for _, before := range slices.Backward(running) {
@@ -159,8 +159,8 @@ func (e edit) keptRoles(before earlierRevision, takesImages bool) map[string]wor
 }
 
 // stayOnNetwork keeps a recreated prefill or decode role compatible with a partner role whose Pods stay. If the
-// partner's stored template does not use their shared network device yet, it adds the recreated role to roles with a
-// template that does not use the device either.
+// partner's stored template does not use their shared network device yet, the recreated role must not use it either. In
+// that case, stayOnNetwork adds the recreated role to the roles map, with a template that does not use the device.
 func (e edit) stayOnNetwork(roles map[string]workloadv1alpha1.Role, recreated, partner string) {
 	_, bothStay := roles[recreated]
 	_, exists := e.today.Role(recreated)

@@ -10,8 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
 )
 
-// DiffersOnlyInImages reports whether a role's running Pods would match the template next after a change of their
-// container images alone. Init containers do not run again, so their images must be equal.
+// DiffersOnlyInImages reports whether changing only the container images of a role's running Pods would make them match
+// the Template in the next argument. Init containers do not run again, so their images must be equal.
 func (t Template) DiffersOnlyInImages(next Template, role string) bool {
 	from, had := t.Role(role)
 	to, has := next.Role(role)

@@ -72,9 +72,9 @@ func (s source) storedData(content []byte) ([]byte, error) {
 // find returns the revision that was last used for exactly this spec, or nil. inUse is the name of the current update
 // revision.
 func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision, inUse string) *appsv1.ControllerRevision {
-	// Earlier releases accepted the vllm and sglang plugins as unknown plugins, and ignored them. The status that they
-	// wrote maps exactly this spec to a revision without the plugins. In contrast, a user who adds a plugin now has a
-	// spec that no manager has planned yet.
+	// Earlier releases accepted the vllm and sglang plugins as unknown plugins, and ignored them. A status written by
+	// such a release therefore maps the current spec to a revision without the plugins. To tell that case from a user
+	// who has just added a plugin, check whether a manager has already planned the spec.
 	isObserved := wasPlanned(ms) || wasRejectedByEarlierRelease(ms)
 	ignoresPlugins := func(r *appsv1.ControllerRevision) bool {
 		return isObserved && r.Name == inUse && Equal(r, &appsv1.ControllerRevision{Data: runtime.RawExtension{Raw: s.plain}})

@@ -11,13 +11,14 @@ import (
 )
 
 // Keep protects the replica counts of roles that an adapter scales. It returns the changes that undo an update's edits
-// to those counts (from old to ms), and a warning for each. A client-side apply replaces the list of roles, so even a
-// manifest that omits the count resets it, and Pods would be deleted before the adapter corrects that.
+// to those counts, and a warning for each change. The old and ms arguments are the ModelServing before and after the
+// update. A client-side apply replaces the list of roles, so even a manifest that omits the count resets it. Without
+// Keep, Pods would be deleted before the adapter corrects the count.
 //
 // An update may set the count that the adapter asks for, and may raise the count to minRoleReplicas.
 func Keep(ms, old *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleScalingAdapter) (changes []Change, warnings []string) {
-	// The count that an adapter asks for depends on the role's current count and on the serving groups, so both are
-	// taken from old.
+	// The replica count that an adapter asks for depends on the role's current count and on the groups that are
+	// serving, so both are taken from the old ModelServing.
 	stored := *ms
 	stored.Status, stored.Spec.Template.Roles = old.Status, old.Spec.Template.Roles
 	for _, d := range Compute(&stored, adapters) {

@@ -46,8 +46,8 @@ type Change struct {
 	From, To int32
 }
 
-// Compute returns a Decision for each of a ModelServing's adapters that is not being deleted, oldest first. ms is nil
-// if the ModelServing does not exist.
+// Compute returns a Decision for each RoleScalingAdapter of a ModelServing, oldest first. It skips adapters that are
+// being deleted. ms is nil if the ModelServing does not exist.
 func Compute(ms *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleScalingAdapter) []Decision {
 	var out []Decision
 	for i := range adapters {
@@ -109,7 +109,8 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 		perGroup := func(groups int64) int32 { return int32((int64(*spec.Replicas) + groups - 1) / groups) }
 		serving := cmp.Or(int64(ms.Status.ServingReplicas), groups)
 		whenAllServe = perGroup(groups)
-		// The count rises immediately. It falls only as far as the serving groups still add up to spec.replicas.
+		// The role's replica count per group rises immediately. It falls only to a value at which the replicas of the
+		// serving groups still add up to the adapter's spec.replicas.
 		wanted = max(whenAllServe, min(current, perGroup(serving)))
 	}
 	if wanted != current {

@@ -148,8 +148,9 @@ func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
 	return c.Ref == ref && isAttached && HostsIntersect(host, ref.Host)
 }
 
-// keptRecord returns status.host for when the host's names cannot be allocated, for example because the Gateway is
-// missing. The object keeps the names that it still asks for, so a missing Gateway does not release them.
+// keptRecord returns the value of status.host to use when the model names on the host cannot be allocated, for example
+// because the Gateway is missing. The object keeps the names that it still asks for, so a missing Gateway does not
+// release them.
 func keptRecord(in Input) hostownership.Record {
 	record, wants := *in.previous.Record.DeepCopy(), in.Claim().wants()
 	dropped := func(name string) bool { return !slices.Contains(wants, name) }

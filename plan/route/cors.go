@@ -60,8 +60,8 @@ func withRespondingModelHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.H
 	return append(exposed, modelrouting.RespondingModelHeader)
 }
 
-// corsHint returns a hint to append to the RouteReady message until the stored HTTPRoute has its CORS filter. Older
-// CRDs reject the entire write.
+// corsHint returns a hint to append to the RouteReady message until the stored HTTPRoute has its CORS filter. An older
+// HTTPRoute CRD rejects the entire write if the route has that filter.
 func corsHint(in Input) string {
 	hasFilters := func(r gatewayv1.HTTPRouteRule) bool { return len(r.Filters) > 0 }
 	isStored := in.HTTPRoute != nil && slices.ContainsFunc(in.HTTPRoute.Spec.Rules, hasFilters)

@@ -31,8 +31,8 @@ func (o Owner) Owns(obj metav1.Object) bool {
 	return ref != nil && ref.UID == o.UID
 }
 
-// ConflictMessage returns the message for an existing object, obj, whose name o needs. The message names obj's
-// controller and says how to fix the conflict.
+// ConflictMessage returns the message for a conflict in which the Owner needs a name that the existing object obj
+// already has. The message names obj's controller and says how to fix the conflict.
 func (o Owner) ConflictMessage(kind string, obj metav1.Object) string {
 	controller := "has no controller"
 	if ref := metav1.GetControllerOfNoCopy(obj); ref != nil {

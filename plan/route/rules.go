@@ -58,9 +58,9 @@ func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatc
 	return matches
 }
 
-// setRouteRules tells Gangway's own Gateway, in annotations, whether the operator paths are open and whether transfer
-// parameters are removed. The matches cannot show whether the operator paths are open, because a gatewayRef without
-// paths closes them but also matches "/".
+// setRouteRules sets the annotations that tell Gangway's own Gateway whether the operator paths are open and whether
+// transfer parameters are removed. The HTTPRoute's matches cannot show whether the operator paths are open: a
+// gatewayRef without paths also matches "/", although it closes them.
 func setRouteRules(r *gatewayv1.HTTPRoute, in Input) {
 	delete(r.Annotations, routerules.AnnotationOperatorPaths)
 	delete(r.Annotations, routerules.AnnotationTransferParams)

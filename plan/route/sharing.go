@@ -63,7 +63,8 @@ func ignoresWeights(in Input) bool {
 	if meta.IsStatusConditionTrue(in.Gateway.Status.Conditions, names.ConditionEnvoy) {
 		return true
 	}
-	// Gangway's controller can have any name, but it is the only one that reports on servers.
+	// Gangway's controller can have any name, so it is also recognized by its reports on servers, which no other
+	// controller writes.
 	domain, _, _ := strings.Cut(names.GatewayController, "/")
 	hasOtherName := in.ControllerName != "" && !strings.HasPrefix(string(in.ControllerName), domain+"/")
 	return hasOtherName && !hasServerReport(in) && !slices.ContainsFunc(in.Claims, func(c Claim) bool { return c.hasServerReport })

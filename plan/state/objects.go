@@ -81,7 +81,7 @@ func (g *Group) addObjects(positioned []positionedObject) {
 		isOfNextReplica := r.Role != at.role || r.Ordinal != at.replica
 		if at.role != "" && isOfNextReplica {
 			r = &Replica{Group: g, Ordinal: at.replica, ID: names.RoleReplica(at.role, at.replica)}
-			r.Role = r.ID[:len(at.role)] // Slicing the ID improves memory locality, because at.role points into the Pod's name.
+			r.Role = r.ID[:len(at.role)] // at.role points into the Pod's name. Taking the same text from the ID improves memory locality.
 			g.Replicas = append(g.Replicas, r)
 		}
 		switch o := at.object.(type) {

@@ -111,7 +111,8 @@ func (v *View) NeedsRole(g *Group, rev *Revision, role string) bool {
 	if gang.IsOptional(v.ModelServing, role) || revision.RoleReplicas(v.ModelServing, rev.Template, role) <= 0 {
 		return false
 	}
-	// If the role got its first replicas in a later revision, this revision does not lack it.
+	// If the role got its first replicas only in a later revision, the role does not count as missing from this
+	// revision.
 	recorded, _ := rev.Template.Role(role)
 	if hadReplicas := ptr.Deref(recorded.Replicas, 1) > 0; hadReplicas {
 		return true

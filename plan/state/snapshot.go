@@ -37,10 +37,13 @@ type Snapshot struct {
 	// controller.
 	Orphans []metav1.Object
 
-	// Nodes holds the Nodes of terminating Pods, status.drains and status.standIns. If one of those is missing here, it
-	// does not exist. Any other Pod's Node is included if it may be disrupted. If such a Node is unreachable, all Nodes
-	// are included. For a replica that may move after failed startups, one other Node on which it could run is
-	// included, if there is one. An annotation on that Node says whether the cluster has capacity for the move.
+	// Nodes holds the Nodes that terminating Pods, status.drains and status.standIns refer to. If one of those is
+	// missing here, it does not exist.
+	//
+	// Any other Pod's Node is included if it may be disrupted. If such a Node is unreachable, all Nodes are included.
+	//
+	// For a replica that may move after failed startups, the map also includes one other Node on which the replica
+	// could run, if there is one. An annotation on that Node says whether the cluster has capacity for the move.
 	Nodes map[string]*corev1.Node
 
 	// Gang describes the gang scheduling that the cluster supports.

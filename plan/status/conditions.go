@@ -40,7 +40,8 @@ func (r *report) setConditions() {
 	r.setOptional(workloadv1alpha1.ConditionWeightsReady, r.Weights)
 	r.setOptional(route.ConditionHostClaimed, r.HostClaimed)
 	if r.HostClaimed != nil {
-		// The condition's lastTransitionTime must change with the host, although its status stays True.
+		// Overwrite the whole condition, because its lastTransitionTime must change with the host, although its status
+		// stays True.
 		*meta.FindStatusCondition(r.st.Conditions, route.ConditionHostClaimed) = *r.HostClaimed
 	}
 	r.setOptional(workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, r.Coordination)
@@ -198,8 +199,9 @@ func (r *report) progressing(found *podproblem.Problem, update metav1.Condition)
 	}
 }
 
-// isNamedBy reports whether update, the UpdateInProgress condition of an active rollout, already describes the problem
-// found, so that the Ready condition need not repeat it. See obstacle for the messages.
+// isNamedBy reports whether the update argument, which is the UpdateInProgress condition of an active rollout, already
+// describes the problem in the found argument. If it does, the Ready condition need not repeat the problem. See
+// obstacle for the messages.
 func isNamedBy(update metav1.Condition, found *podproblem.Problem) bool {
 	return update.Reason == workloadv1alpha1.ReasonRolloutStalled || found.Cause == podproblem.QueueRefusal && !found.HasPendingRecovery
 }
@@ -209,7 +211,8 @@ func (r *report) ready(found *podproblem.Problem, update metav1.Condition) metav
 	surplus := r.surplusPod()
 	switch {
 	case r.download != nil && !r.download.Transient:
-		// Otherwise each Pod that an autoscaler adds would hide the failure while it starts.
+		// A lasting download failure is reported first. Otherwise each Pod that an autoscaler adds would hide the
+		// failure while that Pod starts.
 		return condition(t, false, r.download.Reason, r.download.Message)
 	case !r.allAvailable() && found != nil:
 		return condition(t, false, found.Reason, found.Message)

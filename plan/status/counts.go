@@ -14,8 +14,8 @@ import (
 )
 
 // count returns the new status with every field except the conditions. Groups and role replicas that this plan deletes
-// are not counted. Those that it creates are counted only once they are observed, because plan/recovery assumes that
-// another client deleted a role replica that was counted and no longer exists.
+// are not counted. The ones that it creates are counted only once they are observed. The reason is that if a counted
+// role replica does not exist, plan/recovery assumes that another client has deleted it.
 func count(in *Input) workloadv1alpha1.ModelServingStatus {
 	ms, st := in.ModelServing, in.Base
 	st.ObservedGeneration = ms.Generation

@@ -188,8 +188,8 @@ func (d *diagnoser) isStuck(o metav1.Object) bool {
 	return true
 }
 
-// stuckProblem returns the problem for an object that is stuck in Terminating. The message blames the object's
-// finalizers if it has any, and gives why as the cause otherwise.
+// stuckProblem returns the problem for an object that is stuck in Terminating. The message names the object's
+// finalizers as the cause. If there are none, it uses the why argument instead.
 func stuckProblem(kind string, o metav1.Object, why string) *podproblem.Problem {
 	if f := o.GetFinalizers(); len(f) > 0 {
 		why = "it still has the finalizers " + strings.Join(f, ", ")

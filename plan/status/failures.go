@@ -136,8 +136,8 @@ func restore(st *workloadv1alpha1.ModelServingStatus, ms *workloadv1alpha1.Model
 }
 
 // worstFault returns the first of the most severe failed writes, and the number of failures with that severity. Name
-// conflicts are the most severe, then rejected objects, then creations that will be retried. Other writes that will be
-// retried are not reported, and RouteReady reports the route's failures.
+// conflicts are the most severe, then rejected objects, then creations that will be retried. It ignores other writes
+// that will be retried. It also ignores the route's failures, which the RouteReady condition reports.
 func worstFault(faults []action.Fault) (worst *action.Fault, count int) {
 	highest := 0
 	for i := range faults {

@@ -29,7 +29,8 @@ func (r *report) quotaAtRisk() *metav1.Condition {
 	switch reason, message := r.evictionRisk(); {
 	case reason == "":
 	case c != nil:
-		// Keep the reason, because the admission webhook needs it to warn about a change of the rollout strategy.
+		// Keep the condition's existing reason, because the admission webhook needs it to warn about a change of the
+		// rollout strategy.
 		c.Status, c.Message = metav1.ConditionTrue, c.Message+"; "+message
 	default:
 		c = new(condition(kueue.ConditionQuotaAtRisk, true, reason, message))
@@ -37,8 +38,9 @@ func (r *report) quotaAtRisk() *metav1.Condition {
 	return c
 }
 
-// evictionRisk describes the first Workload that Kueue may evict although it has serving replicas. A running
-// waitForPodsReady timer takes precedence over unused nodes. The reason is "" if there is no such Workload.
+// evictionRisk describes the first Workload that Kueue may evict although it has serving replicas. A risk from a
+// running waitForPodsReady timer is reported in preference to a risk from unused nodes. The reason is "" if there is no
+// such Workload.
 func (r *report) evictionRisk() (reason, message string) {
 	for i := range r.Groups {
 		g := &r.Groups[i]

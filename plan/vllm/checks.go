@@ -148,7 +148,7 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 			return failed(v1alpha1.ReasonProgressDeadlineExceeded, fmt.Sprintf("the rollout of Deployment %q is not progressing: %s", d.Name, c.Message))
 		}
 	}
-	// The counts come last, because "1 of 1" reads as success even if that replica never starts.
+	// The replica counts come last in the message, because "1 of 1" reads as success even if that replica never starts.
 	obstacle := "is not finished"
 	if d.Spec.Paused {
 		obstacle = "is paused: resume it with kubectl rollout resume deployment/" + d.Name

@@ -20,8 +20,9 @@ import (
 // defaultsVersion selects a version of Gangway's defaults for the Pod template. A Deployment keeps its version until
 // the user changes the template, so that an upgrade does not restart Pods.
 //
-// To add or change a default, add two versions, of which the second also waits for open requests. Apply the default
-// only from the first of them on. The template of a released version must never change.
+// To add or change a default, add a pair of versions, like defaultsEngine and defaultsEngineOpenRequests. The second of
+// the pair also delays SIGTERM while vLLM has open requests. Apply the new default only in that pair and in later
+// versions. The template of a released version must never change.
 type defaultsVersion int32
 
 const (
@@ -93,9 +94,10 @@ func returnsToPreviousDefaults(d *appsv1.Deployment, v *v1alpha1.VLLMService) (d
 	return defaultsVersion(version), err == nil && hash == templateHash(v, defaultsVersion(version))
 }
 
-// newestDefaults returns the defaults version for a new template. The wait for open requests is added only for
-// Gangway's own Gateway. Another Gateway may keep sending requests to a terminating Pod, and the wait would then never
-// end. A model that leaves Gangway's Gateway keeps the wait, so that its Pods do not restart.
+// newestDefaults returns the defaults version for a new template. The version in which a terminating Pod waits for its
+// open requests is meant only for Gangway's own Gateway. Another Gateway may keep sending requests to a terminating
+// Pod, and the wait would then never end. A model that leaves Gangway's Gateway keeps the wait, so that its Pods do not
+// restart.
 func newestDefaults(s Snapshot) defaultsVersion {
 	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || podreport.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
 	waitsAlready := defaultsVersion(s.VLLMService.Status.PodDefaults.Version).waitsForOpenRequests() || annotatedDefaults(s.Deployment).waitsForOpenRequests()
@@ -127,7 +129,8 @@ func defaultsFor(s Snapshot) defaultsVersion {
 	v, d, newest := s.VLLMService, s.Deployment, newestDefaults(s)
 	recorded := v.Status.PodDefaults
 	version := min(defaultsVersion(recorded.Version), newest)
-	// Later versions can produce the same template, and an upgrade alone should not change the recorded version.
+	// Check the recorded version first. Later versions can produce the same template, and a Gangway upgrade alone
+	// should not change the recorded version.
 	if version > defaultsInitial && hasTemplate(d, v, version) {
 		return version
 	}

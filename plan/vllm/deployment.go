@@ -89,7 +89,7 @@ func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version
 	d.Spec.Strategy = strategy(v.Spec.Strategy)
 	d.Spec.MinReadySeconds = 0
 	d.Spec.RevisionHistoryLimit = ptr.To[int32](10)
-	// A new Pod may have to wait for the GPUs of one that drains.
+	// Add the drain time to the deadline, because a new Pod may have to wait for the GPUs of a draining Pod.
 	deadline := int64(progressDeadlineSeconds(v)) + newTermination(&v.Spec, version).maxDrainSeconds
 	d.Spec.ProgressDeadlineSeconds = ptr.To(int32(min(deadline, math.MaxInt32)))
 	if version > defaultsInitial && !hasTemplate(d, v, version) {

@@ -23,7 +23,8 @@ func conditionEvents(before, after []metav1.Condition) []action.Event {
 	var events []action.Event
 	described := map[string]bool{}
 	for _, c := range after {
-		// HostClaimed only repeats the spec, and each deletion of a hung engine has its own Event.
+		// Skip these two conditions. HostClaimed only repeats the spec, and EnginesHung needs no Event because each
+		// deletion of a hung engine has its own.
 		if c.Type == route.ConditionHostClaimed || c.Type == workloadv1alpha1.ConditionEnginesHung {
 			continue
 		}

@@ -58,7 +58,7 @@ func finishedPods(s Snapshot) []*corev1.Pod {
 }
 
 // diagnosePods explains why replicas are not Ready. It reports the newest finished Pod only if the other Pods show no
-// problem, for example because its replacement does not exist yet.
+// problem. That happens, for example, while the finished Pod's replacement does not exist yet.
 func diagnosePods(s Snapshot) (reason, message string, transient bool) {
 	reason, message, transient = diagnoseCurrentPods(s)
 	if finished := finishedPods(s); reason == "" && len(finished) > 0 {

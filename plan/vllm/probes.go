@@ -20,7 +20,7 @@ func startupProbe(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *core
 		return nil
 	}
 	own, period := ptr.Deref(p, aiinfrav1alpha1.Probe{}), engine.ProbePeriodSeconds
-	// A user's own failureThreshold keeps the longer period, because a shorter period would allow less time for
+	// Keep the longer period if the user has set failureThreshold, because a shorter period would allow less time for
 	// startup.
 	if version >= defaultsNoSubPath && own.FailureThreshold == nil {
 		period = engine.StartupPeriodSeconds

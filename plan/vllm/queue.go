@@ -33,8 +33,8 @@ func withoutQueue(s Snapshot) Snapshot {
 	return s
 }
 
-// isSubmitted reports whether a Pod template has Kueue's metadata. A gated template keeps its gate after Kueue is
-// disabled, because disabling Kueue must not restart Pods either.
+// isSubmitted reports whether a Pod template has Kueue's metadata. A gated template keeps its scheduling gate after
+// Kueue is disabled, because disabling Kueue must not restart Pods.
 func isSubmitted(t *corev1.PodTemplateSpec, s Snapshot) bool {
 	return kueue.HasGate(&t.Spec) || s.Kueue.Enabled && kueue.IsRewritten(t)
 }
@@ -85,8 +85,9 @@ func setQueue(updated *appsv1.Deployment, s Snapshot) {
 		submit(updated, s)
 	case s.submitted != nil:
 		kueue.Restore(&updated.Spec.Template, &s.submitted.Spec.Template)
-		// A Deployment that cannot leave its queue still loses the gate, which would block its Pods forever once Kueue is
-		// uninstalled. Until then, Kueue's webhook adds the gate to each Pod.
+		// Remove the scheduling gate from the Pod template even if the Deployment cannot leave its queue. Otherwise,
+		// the gate would block its Pods forever once Kueue is uninstalled. While Kueue is installed, its webhook adds
+		// the gate to each Pod.
 		if s.wantedQueue() == "" && replacesPods(updated, s) {
 			kueue.RemoveGate(&updated.Spec.Template.Spec)
 		}

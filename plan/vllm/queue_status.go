@@ -23,7 +23,8 @@ type admission struct {
 	// queue is the name of the model's Kueue queue. It is empty if Kueue is not enabled, or the model has no queue.
 	queue    string
 	hasGated bool
-	// why explains why a Pod is gated. It is nil if no Pod is gated, or while Kueue is still expected to act.
+	// The why field holds the reason why a Pod is gated. It is nil if no Pod is gated, or while Kueue is still expected
+	// to act.
 	why *gang.Refusal
 	// isLoading is true while a Pod that Kueue has admitted is not Ready yet, and is within a progress deadline that
 	// excludes its time in the queue.

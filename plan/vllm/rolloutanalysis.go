@@ -85,9 +85,10 @@ func byReplicaSet(pods []*corev1.Pod) map[string][]*corev1.Pod {
 // openComparison returns a new status.judgedRevisions entry for the Pods of the Deployment's current template, or nil
 // while it is unclear which Pods those are.
 //
-// The manager may not be allowed to read ReplicaSets, and Kubernetes' template hash differs between its releases.
-// However, the Deployment counts its updated Pods, and earlier entries rule out the Pods of other templates. Among the
-// ReplicaSets that still fit, the new ReplicaSet is the one whose oldest Pod was created last.
+// The Pods have to be identified indirectly, because the manager may not be allowed to read ReplicaSets, and
+// Kubernetes' template hash differs between its releases. The new ReplicaSet must have as many Pods as the Deployment
+// counts as updated, and earlier entries rule out the Pods of other templates. If several ReplicaSets remain, the new
+// one is the ReplicaSet whose oldest Pod was created last.
 func openComparison(s Snapshot, analyzer rolloutanalysis.Analyzer) *rolloutanalysis.Entry {
 	d, active := s.Deployment, activePods(s)
 	if isStatusStale(d) || int(d.Status.Replicas) != len(active) {
@@ -112,8 +113,8 @@ func openComparison(s Snapshot, analyzer rolloutanalysis.Analyzer) *rolloutanaly
 	return entry
 }
 
-// checkRequests fails if the Deployment's template or one of its Pods fails requests. This check has no condition of
-// its own, so Ready reports it.
+// checkRequests is the check that fails if requests fail on the Deployment's template or on one of its Pods. It has no
+// condition of its own, so the Ready condition reports it.
 func checkRequests(s Snapshot, entries []rolloutanalysis.Entry) result {
 	if len(entries) == 0 {
 		return passed("", "")

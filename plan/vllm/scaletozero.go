@@ -13,7 +13,8 @@ func scaleToZeroCondition(s Snapshot) *metav1.Condition {
 		return route.Asleep(s.Route, observed, false)
 	}
 	rollingOut := s.Deployment != nil && s.Deployment.Status.UpdatedReplicas < s.Deployment.Status.Replicas
-	// During a download, a Deployment that has other weights can still cold start with those.
+	// While new weights are downloading, a Deployment that has other weights can still cold start with the weights that
+	// it has.
 	cannotColdStart := s.awaitsWeights() && (s.Deployment == nil || deployedCommit(s) != "")
 	return route.Asleep(s.Route, s.VLLMService.Status.Conditions, rollingOut || cannotColdStart)
 }

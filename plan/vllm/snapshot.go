@@ -69,8 +69,8 @@ type Snapshot struct {
 	admission admission
 	// download is the plan for the weights download, set by withWeights.
 	download weights.Output
-	// swap is the new status.turn (the model swapping state). withheld is the number of replicas left out of the
-	// Deployment while another model is swapped in. withSwapStatus sets both.
+	// The swap field is the new status.turn (the model swapping state). The withheld field is the number of replicas
+	// that are left out of the Deployment while another model is swapped in. withSwapStatus sets both fields.
 	swap     *workloadv1alpha1.TurnStatus
 	withheld int32
 }

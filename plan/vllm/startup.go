@@ -88,8 +88,8 @@ func findRejection(s Snapshot, faults []action.Fault) string {
 	if !s.ownsDeployment() || isStatusStale(s.Deployment) {
 		return ""
 	}
-	// If this plan scales the Deployment up from zero or edits it, its status still shows the rejection of earlier
-	// Pods.
+	// If this plan scales the Deployment up from zero or edits it, ignore the Deployment's status, which still shows
+	// the rejection of earlier Pods.
 	if _, changed := deploymentUpdate(s); changed && !isOverwritten(faults, "Deployment") {
 		return ""
 	}

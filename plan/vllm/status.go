@@ -127,8 +127,8 @@ func phase(available result, causes ...result) v1alpha1.VLLMServicePhase {
 	return v1alpha1.PhasePending
 }
 
-// firstProblem returns the result for the Ready condition: the first of the results that is not True or, if there is
-// none, a True result.
+// firstProblem returns the result for the Ready condition, which is based on the first result that is not True. If all
+// results are True, it returns a True result.
 func firstProblem(results []result, available result) result {
 	for _, r := range results {
 		if r.status != metav1.ConditionTrue {

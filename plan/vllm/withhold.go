@@ -18,22 +18,23 @@ import (
 // replica count. A ReplicaSet that scales down deletes unscheduled Pods first. The control plane does not read
 // Deployments, so status.turn tells it how many Pods stay.
 
-// withSwapStatus counts the urgent replicas of a running model that uses model swapping (yieldSeconds). Those are the
-// replicas that the model requests even while another model is swapped in. It withholds the other replicas if the
-// route's status asks for that.
+// withSwapStatus counts the urgent replicas of a running model that uses model swapping (yieldSeconds). Urgent replicas
+// are the ones that the model requests even while another model is swapped in. The function withholds the other
+// replicas if the route's status asks for that.
 func withSwapStatus(s Snapshot) Snapshot {
 	if !modelinfo.UsesSwapping(s.Route.ScaleToZero) || s.replicas() == 0 {
 		return s
 	}
 	last, active := s.lastSwapStatus(), activePods(s)
-	// A Pod does not show that it replaces another Pod, so every replica that has ever been scheduled stays urgent.
+	// A Pod does not show whether it replaces another Pod. So every replica that has ever been scheduled stays urgent,
+	// which means that it is not withheld for another model.
 	placed := min(max(last.PlacedReplicas, int32(facts.Count(active, podstate.HasNode))), s.replicas())
 	urgent, floor := max(1, placed), int32(0)
 	switch {
 	case len(active) == 0:
 	case isRollingOut(s):
-		// maxUnavailable is subtracted from the replica count, so with fewer replicas the rollout would stop more
-		// serving Pods.
+		// Withhold no replicas during a rollout. maxUnavailable is subtracted from the replica count, so with fewer
+		// replicas the rollout would stop more serving Pods.
 		urgent = s.replicas() + surgeOf(s)
 	case isStatusStale(s.Deployment):
 		// A rollout may have begun that the Deployment does not show yet.

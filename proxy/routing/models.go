@@ -49,8 +49,8 @@ func without(conditions []namedCondition, name string) []namedCondition {
 	return slices.DeleteFunc(slices.Clone(conditions), func(c namedCondition) bool { return c.name == name })
 }
 
-// Models returns the models that a request's client can call on the request's host, with any path and method. decides
-// is true if the choice of this request's Route depends on its model.
+// Models returns the models that a request's client can call on the request's host, with any path and method. The
+// second result, decides, is true if the choice of this request's Route depends on the requested model.
 func (t *Routes) Models(r *http.Request, path string) (models []*Model, decides bool) {
 	h := t.host(r.Host)
 	if h == nil || len(h.models) == 0 {

@@ -60,8 +60,8 @@ func compilePicker(filters map[string]*anypb.Any) (*Picker, error) {
 	return p, nil
 }
 
-// checkPolicy returns an error if a cluster's load balancing policy is set to anything but the supported policy: use
-// the server that a Picker selects, and fall back to least requests.
+// checkPolicy returns an error if a cluster sets an unsupported load balancing policy. The only supported policy uses
+// the server that a Picker selects, and falls back to the server with the fewest requests.
 func checkPolicy(p *clusterv3.LoadBalancingPolicy) error {
 	if p == nil {
 		return nil

@@ -36,8 +36,8 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 // Cluster sends requests to the servers of one backend. It is immutable.
 type Cluster struct{ inner *upstream.Cluster }
 
-// Clusters returns a Cluster for each backend in a Table, by name. last is the previous result. Its Clusters pass on
-// their connections and the state of their servers.
+// Clusters returns a Cluster for each backend in a Table, by name. The map named last is the previous result, whose
+// Clusters pass their connections and the state of their servers on to the new Clusters.
 func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string]*Cluster {
 	if m == nil {
 		m = &Metrics{}

@@ -33,9 +33,9 @@ start a new rollout. Scaling and failure recovery continue.`,
 	})
 }
 
-// describePause returns the message that follows a pause. During a rollout, unless status.nameSplit is set, it warns
-// that a scale-down can remove a canary. It warns even if no canary exists yet, because the rollout may have just freed
-// capacity for the canary.
+// describePause returns the message to print after a model has been paused. If a rollout is in progress and
+// status.nameSplit is not set, the message warns that a scale-down can remove a canary. It warns even if no canary
+// exists yet, because the rollout may have just freed capacity for the canary.
 func describePause(ms *workloadv1alpha1.ModelServing) string {
 	text := "Pods are not updated until you run kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
 	if ms.Status.CurrentRevision != ms.Status.UpdateRevision && ms.Status.NameSplit == nil {

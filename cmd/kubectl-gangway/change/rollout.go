@@ -154,8 +154,8 @@ func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, up
 	}
 }
 
-// describeRestart describes the rollout that follows a restart, including a wait for the model weights. describeRollout
-// cannot report that wait, because a rollback may change the weights.
+// describeRestart describes the rollout that follows a restart, including a wait for the model weights.
+// describeRollout, which is used for a rollback, cannot report that wait, because a rollback may change the weights.
 func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
 	if meta.IsStatusConditionFalse(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
 		return "Pods are not restarted until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)

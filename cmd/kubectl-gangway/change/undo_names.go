@@ -16,18 +16,18 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// versions holds the three versions of a model that a rollback compares to decide which model names and port the
-// gatewayRef needs: the version before the rollback, the target revision, and the result so far.
+// versions holds three versions of a model: the version before a rollback, the target revision, and the rollback's
+// result so far. The rollback compares them to decide which model names and port the gatewayRef needs.
 type versions struct {
-	// ms is the model with the target revision's template and settings, but still with the newer model names. route and
-	// restored are the route and the version of ms.
+	// ms is the model with the target revision's template and settings, but still with the newer model names. The route
+	// field is the route of ms, and the restored field is its version.
 	ms       *workloadv1alpha1.ModelServing
 	route    engine.Route
 	restored version
 	// newer is the version before the rollback.
 	newer version
-	// earlier is the version of the target revision. earlierRoute is the route from which an engine plugin derived that
-	// revision's flags, or nil if it has no engine plugin.
+	// The earlier field is the version of the target revision. earlierRoute is the route from which an engine plugin
+	// derived that revision's flags, or nil if the revision has no engine plugin.
 	earlier      version
 	earlierRoute *engine.Route
 	// recorded is the gatewayRef that the target revision was last used with, or nil if the revision had none or did
@@ -165,8 +165,8 @@ func (v versions) earlierNames(observed state.Snapshot) (models, aliases []strin
 // back a LoRA adapter that the user has since removed from the gatewayRef.
 func (v versions) earlierModels(staying []string) []string {
 	base := v.earlier.names.Base
-	// The earlier name of a renamed adapter disappears from the route with the last Pod that served it, even though the
-	// user has not removed the adapter, so that name is still wanted.
+	// The earlier name of a renamed adapter is still wanted, because the user has not removed the adapter. The route
+	// may no longer list that name, because it disappears with the last Pod that served it.
 	renamed, _ := v.renamedAdapter()
 	isWanted := func(name string) bool {
 		isRouted := slices.Contains(v.route.Models, name) || v.ms.Status.Host != nil && slices.Contains(v.ms.Status.Host.Models, name)

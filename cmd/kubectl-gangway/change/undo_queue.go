@@ -27,7 +27,7 @@ func (r rollback) restoreQueue(obj *unstructured.Unstructured) error {
 	}
 	for _, key := range undosettings.QueueKeys {
 		if record == nil && key.Name == podmeta.AnnotationQueue {
-			continue // Without a record, only Kueue's labels are known to be wrong, so Volcano's queue stays.
+			continue // Without a record of the target revision's settings, only Kueue's labels are known to be wrong, so Volcano's queue annotation stays.
 		}
 		unstructured.RemoveNestedField(obj.Object, key.Path()...)
 		if record == nil || record.Queue[key.Name] == "" {

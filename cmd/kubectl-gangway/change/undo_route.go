@@ -97,7 +97,7 @@ func (r rollback) restoreNames(obj *unstructured.Unstructured, templateOnly vers
 	return "", nil
 }
 
-// rejection returns the error that rejects the rollback because of obstacle, or nil if obstacle is nil.
+// rejection wraps the obstacle argument in an error that rejects the rollback. It returns nil if there is no obstacle.
 func (r rollback) rejection(obstacle error) error {
 	if obstacle == nil {
 		return nil
@@ -188,8 +188,9 @@ func (r rollback) derivedFrom() (*engine.Route, error) {
 	return &last.Route, nil
 }
 
-// isInUse reports whether the target revision has Pods that a different revision would replace, or would get Pods when
-// the model scales up or is activated from zero.
+// isInUse reports whether the rollback's target revision is still in use. That is the case if it has Pods, which a
+// different revision would replace. It is also the case if it would get Pods when the model scales up or is activated
+// from zero.
 func (r rollback) isInUse(earlier version, pods []*corev1.Pod) bool {
 	hasIt := func(p *corev1.Pod) bool {
 		return p.Labels[names.LabelRevision] == earlier.template.Hash && p.DeletionTimestamp == nil

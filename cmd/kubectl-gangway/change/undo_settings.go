@@ -195,8 +195,8 @@ func (c *comparison) jobLosesVolume() bool {
 	})
 }
 
-// restoreRoles restores the per-role fields that are not part of the role's template: the rollout limits, and the
-// replica count of a role that an edit replaced by scaling it to zero.
+// restoreRoles restores the per-role fields that are not part of the role's template. These are the rollout limits and,
+// if an edit has replaced the role by scaling it to zero, its replica count.
 func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[string]int32) error {
 	roles, err := rolesOf(obj)
 	if err != nil {
@@ -234,7 +234,8 @@ func (c *comparison) restoreRoles(obj *unstructured.Unstructured, replicas map[s
 			required[name] = int64(count)
 		}
 	}
-	// Admission accepts maxUnavailable: 0 without maxSurge only while a role has no replicas.
+	// Remove a role's maxUnavailable if admission would reject it. Admission accepts maxUnavailable: 0 without maxSurge
+	// only while a role has no replicas.
 	restored, err := decodeModelServing(obj)
 	for i, role := range roles {
 		if err == nil && isRejected(restored, fmt.Sprintf("spec.template.roles[%d].maxUnavailable", i)) {

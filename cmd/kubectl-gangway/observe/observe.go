@@ -141,8 +141,8 @@ func (o *Observer) VLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMServi
 // namespace uses the same hostname.
 func (o *Observer) Missing() []string { return o.missing.messages }
 
-// noteDownload marks the state of a weights download as read with the user's permissions, so that the planner relies on
-// the model's status if the user may not read the download. It also records such a denial for Missing.
+// noteDownload records that the state of a weights download was read with the user's permissions. If the user may not
+// read the download, the planner then relies on the model's status, and the Missing method reports the denial.
 func (o *Observer) noteDownload(download *weightsjob.Observed) {
 	if reflect.ValueOf(*download).IsZero() {
 		return

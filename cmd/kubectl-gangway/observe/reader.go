@@ -90,7 +90,7 @@ func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...clien
 	}
 	err := r.source.List(ctx, list, options)
 	if _, isOfNodes := list.(*corev1.NodeList); isOfNodes && indexed != nil && apierrors.IsForbidden(err) {
-		return nil // Every plan lists disrupted Nodes, so stay silent. Get reports the missing permission if the status names such a Node.
+		return nil // Every plan lists disrupted Nodes, so do not report the missing permission here. The Get method reports it if the status names such a Node.
 	}
 	if apierrors.IsForbidden(err) && (options.Namespace == "" || isOptional(memoryclient.NewItem(list))) {
 		r.addMissing(err)

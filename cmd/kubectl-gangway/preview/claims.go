@@ -103,7 +103,8 @@ func (a *applier) checkClaim(ctx context.Context, local *unstructured.Unstructur
 	case err == nil:
 		return nil, nil
 	case len(errs) > 0, apierrors.IsForbidden(err), apierrors.IsNotFound(err):
-		// The user may not apply the object, or its namespace does not exist yet. The model's plan reports both cases.
+		// The user may lack permission to apply the object, or its namespace may not exist yet. The model's plan
+		// reports both cases.
 		return errs, nil
 	case !errors.As(err, &status) || status.Status().Code >= 500 || apierrors.IsUnauthorized(err):
 		return nil, fmt.Errorf("apply %s %q in a dry run: %w", local.GetKind(), local.GetName(), err)

@@ -144,7 +144,7 @@ func withEntry(m map[string]string, key, value string) map[string]string {
 
 // uidOf returns a UID for an object that no API server has stored. A model with a gatewayRef gets a unique UID, because
 // the planner distinguishes the models on a hostname by UID. Any other object gets only the prefix. The UID is never
-// random, because the name of a download Job contains its hash.
+// random, because the name of a download Job contains a hash of the UID.
 func uidOf(prefix string, obj *unstructured.Unstructured, routes []route.Input) types.UID {
 	if !slices.ContainsFunc(routes, func(in route.Input) bool { return isOwner(in.Owner, obj) }) {
 		return types.UID(prefix)

@@ -57,8 +57,9 @@ func assumePlatform(ctx context.Context, store *memoryclient.Store, objects []*u
 	return putUnknown(ctx, store, assumed)
 }
 
-// putUnknown stores each placeholder object whose real counterpart the user may not read, or is not among the files. It
-// never replaces an object that can be read.
+// putUnknown stores the assumed objects as placeholders for real objects that are unknown. An object is unknown if the
+// user may not read it or, in offline mode, if it is not among the files. putUnknown never replaces an object that can
+// be read.
 func putUnknown(ctx context.Context, store *memoryclient.Store, assumed []client.Object) error {
 	for _, obj := range assumed {
 		// Other errors are reported later, by the code that needs the object.

@@ -51,8 +51,8 @@ func (p *planner) followSchedules(ctx context.Context, in *route.Input, replicas
 }
 
 // activatedSchedule returns the name of the schedule that becomes active when an autoscaler is applied, or "". It also
-// returns "" if a schedule is already active, because the model is then scaled to zero for a reason that a schedule
-// does not change.
+// returns "" if a schedule is already active. A model that is scaled to zero despite an active schedule is at zero for
+// a reason that no schedule changes.
 func (p *planner) activatedSchedule(a *gangwayv1alpha1.ModelAutoscaler) string {
 	if a.Status.Schedule != nil && a.Status.Schedule.Window != "" {
 		return ""

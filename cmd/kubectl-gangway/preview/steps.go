@@ -68,8 +68,8 @@ func steps(f *forecast.Forecast, inPairs bool) []*step {
 	return all
 }
 
-// recreate moves the Pod creations of next into s and marks them as recreations, provided that s deletes all of those
-// Pods.
+// recreate moves the Pod creations of the next step into s, and marks them as recreations. It does nothing unless s
+// deletes all of those Pods.
 func (s *step) recreate(next *step) {
 	if len(next.created) == 0 || slices.ContainsFunc(next.created, func(name string) bool { return !slices.Contains(s.deleted, name) }) {
 		return
@@ -80,8 +80,8 @@ func (s *step) recreate(next *step) {
 	next.reasons = slices.DeleteFunc(next.reasons, func(reason string) bool { return reason == "Create" })
 }
 
-// join moves the Pod deletions of next into s, because the Pods of s are still starting at that point. It does nothing
-// if next affects other ServingGroups.
+// join moves the Pod deletions of the next step into s, because the Pods of s are still starting when those deletions
+// happen. It does nothing if the next step affects ServingGroups that s does not.
 func (s *step) join(next *step) {
 	if slices.ContainsFunc(next.groups, func(g string) bool { return !slices.Contains(s.groups, g) }) {
 		return

@@ -79,7 +79,7 @@ func (p *planner) mergeUnplanned(ctx context.Context, local *unstructured.Unstru
 		return stored, nil // A DRA claim's spec is immutable.
 	}
 	if stored != nil {
-		stored.SetAPIVersion(local.GetAPIVersion()) // Unlike an API server, files return the version that they were written in.
+		stored.SetAPIVersion(local.GetAPIVersion()) // Set the version, because an object from a file has the version that it was written in, whereas an API server would convert it.
 	}
 	after, err := p.applier.merged(local, stored)
 	if err != nil || len(p.applier.schemas.Validate(ctx, after, stored)) > 0 {
@@ -175,8 +175,8 @@ func (p *planner) divideHosts(ctx context.Context, results []applied) error {
 }
 
 // copyHostStatus copies the names that a model ends up serving into the status from which its forecast starts. That
-// forecast sees the other models in their final state, so without this status, they would all seem to have claimed the
-// hostname earlier.
+// forecast sees the other models in their final state. Without the copied status, they would all seem to have claimed
+// the hostname before this model.
 func copyHostStatus(into, final *unstructured.Unstructured) error {
 	host, hasHost, _ := unstructured.NestedMap(final.Object, "status", "host")
 	if !hasHost {

@@ -103,8 +103,8 @@ type similar struct {
 	others int
 }
 
-// summarize merges parts with the same kind, state and revision into one row, unless p.all is set. Roles are never
-// merged.
+// summarize merges a model's components with the same kind, state and revision into one row, unless p.all is set. Roles
+// are never merged.
 func (p printer) summarize(parts []modelstatus.Part) []similar {
 	var out []similar
 	for _, part := range parts {

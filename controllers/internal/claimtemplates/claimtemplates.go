@@ -82,8 +82,9 @@ func isManaged(template *metav1.PartialObjectMetadata) bool {
 		!slices.ContainsFunc(template.OwnerReferences, isForeign)
 }
 
-// currentOwners returns the references to models that still exist, and whether one of these models has used the
-// template. A model that is being deleted does not count as a user, because its deletion may orphan its dependents.
+// currentOwners returns the template's owner references to models that still exist, and whether one of these models has
+// used the template. A model that is being deleted does not count as having used it, because its deletion may orphan
+// its dependents.
 func currentOwners(template *metav1.PartialObjectMetadata, models map[string]*workloadv1alpha1.ModelServing) (owners []metav1.OwnerReference, wasUsed bool) {
 	for _, ref := range template.OwnerReferences {
 		model := models[ref.Name]
@@ -112,7 +113,8 @@ func addOwners(owners []metav1.OwnerReference, template *metav1.PartialObjectMet
 			ref.Controller = nil
 			i, owners = len(owners), append(owners, ref)
 		}
-		// An object can have only one controller. Another model is the controller if someone has changed the label.
+		// An object can have only one controller, so check for an existing one. If someone has changed the template's
+		// label, another model may already be the controller.
 		if name == labelled && slices.Contains(users, name) && !slices.ContainsFunc(owners, isController) {
 			owners[i].Controller = new(true)
 		}

@@ -4,9 +4,9 @@ package intern
 
 import "reflect"
 
-// With makes obj share memory with similar. Each string, slice, map and pointer in obj is replaced by its counterpart
-// in similar if the two are equal. Both arguments must point to the same struct type, must not contain cycles, and must
-// not be modified afterwards.
+// With makes obj share memory with the similar argument. Each string, slice, map and pointer in obj is replaced by its
+// counterpart in that argument if the two are equal. Both arguments must point to the same struct type, must not
+// contain cycles, and must not be modified afterwards.
 func With(obj, similar any) { share(reflect.ValueOf(obj).Elem(), reflect.ValueOf(similar).Elem()) }
 
 // share makes v reuse the memory of other wherever their contents are equal, and reports whether the two values are

@@ -32,8 +32,8 @@ func (c candidate) SharesName() bool { return c.rules.SharesAlias }
 
 func (c comparison) namespace() string { return path.Dir(c.Object()) }
 
-// candidatesFor returns the rules that can serve a model name in the namespace of the rule from, with the most likely
-// rule first.
+// candidatesFor returns the rules that can serve a model name, with the most likely rule first. It considers only rules
+// in the same namespace as the rule in the from argument.
 func (e *explanation) candidatesFor(routes *routing.Routes, from comparison, name string) (found []candidate) {
 	r := e.request.Clone(e.request.Context())
 	modelrouting.Select(r, name)

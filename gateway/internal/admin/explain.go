@@ -35,8 +35,8 @@ type explanation struct {
 	compared map[*route]bool
 }
 
-// explain returns an explanation for each of the Gateways in which the request gets furthest, because a URL does not
-// say which Gateway has its address.
+// explain follows the request through each Gateway, because a URL does not say which Gateway has its address. It
+// returns an explanation for each of the Gateways in which the request gets furthest.
 func (s *Server) explain(q *query) (rows []row, _ error) {
 	furthest := 0
 	r, err := parseRequest(q)

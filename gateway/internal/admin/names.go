@@ -25,8 +25,8 @@ func (r *request) name(rules routerules.Rules) modelrenames.Name {
 	}
 }
 
-// chooseByName narrows a backend down to the servers that can receive a request for the model name. It records the
-// other servers as Avoided, and the servers that get a substitute name in Substitutes.
+// chooseByName narrows a backend down to the servers that can receive a request for the model name. It lists the other
+// servers in backend.Avoided. Servers that get the request under a substitute name are listed in backend.Substitutes.
 func (g *gateway) chooseByName(backend *adminapi.WeightedBackend, name modelrenames.Name) {
 	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == backend.Name })
 	if at < 0 || g.snapshot.Backends[at].Balancing == nil {

@@ -20,7 +20,7 @@ import (
 const (
 	maxRows  = 1000
 	maxBytes = 8 << 20
-	// envelopeBytes is the space reserved for a page's fields other than the items.
+	// envelopeBytes is the space that a page of results reserves for its fields other than the items.
 	envelopeBytes = 4 << 10
 )
 

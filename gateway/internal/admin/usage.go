@@ -23,8 +23,8 @@ import (
 // The control plane reads usage data through the proxy Pods. Only they connect to a Gateway's Valkey, because the
 // Gateway's author may have specified any address.
 
-// maxOwnCounts limits the total size in bytes of the usage responses from proxy Pods without Valkey, which the control
-// plane keeps in memory to add them up.
+// maxOwnCounts limits the total size in bytes of the usage responses from proxy Pods that run without Valkey. The
+// control plane keeps these responses in memory to add them up.
 const maxOwnCounts = 32 << 20
 
 // usageClient requests usage data from proxy Pods. It has no overall timeout, because reading a long period takes time.
@@ -34,8 +34,8 @@ var usageClient = &http.Client{
 }
 
 // accountOf returns the Kubernetes user name of the ServiceAccount of a Gateway's proxy Pods, or "" if there is no such
-// Gateway. The Pods themselves do not mount a token, so whoever presents one was allowed to request it in the Gateway's
-// namespace.
+// Gateway. The Pods themselves do not mount a token. So whoever presents a token of this ServiceAccount had permission
+// to request it in the Gateway's namespace.
 func (s *Server) accountOf(gateway string) string {
 	gateways := s.gateways.Load()
 	if gateways == nil {
@@ -77,8 +77,8 @@ func (s *Server) usage(q *query) (any, error) {
 	return s.collectUsage(q.Context(), syncedFirst(trusted(nodes[g])), asked, usage)
 }
 
-// collectUsage adds the proxy Pods' counts to usage. A Pod that uses Valkey responds for all Pods. Without Valkey, each
-// Pod has only its own counts, and they are added up.
+// collectUsage adds the proxy Pods' counts to the usage argument. A Pod that uses Valkey responds for all Pods. Without
+// Valkey, each Pod has only its own counts, so the responses are added up.
 func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked spending.Query, usage adminapi.Usage) (any, error) {
 	var reports []spending.Report
 	budget := &io.LimitedReader{N: maxOwnCounts}
@@ -129,8 +129,8 @@ func syncedFirst(nodes []adminapi.Node) []adminapi.Node {
 var errNoUsers = errors.New("it runs a release before 0.7.0, which does not track users; upgrade its image")
 
 // askWithoutUsers asks a proxy Pod of a release before 0.7.0 for its own counts without the per-user breakdown, so that
-// the clients' totals stay complete. It rejects a response from Valkey, because that response would hide the users that
-// newer proxy Pods have stored.
+// the clients' totals stay complete. It rejects the response if the Pod read it from Valkey, because that response
+// would hide the users that newer proxy Pods have stored.
 func (s *Server) askWithoutUsers(ctx context.Context, n adminapi.Node, q spending.Query) (*http.Response, error) {
 	q.ByUser = false
 	response, err := s.askUsage(ctx, n, q)
@@ -181,8 +181,8 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 	}
 }
 
-// readOwnCounts decodes and closes a proxy Pod's usage response. It reads through budget, whose byte limit is shared
-// with the earlier responses.
+// readOwnCounts decodes and closes a proxy Pod's usage response. It reads the body through the budget reader, so that
+// this response and the earlier ones share one limit on their size.
 func readOwnCounts(body io.ReadCloser, budget *io.LimitedReader) (report spending.Report, _ error) {
 	defer body.Close()
 	budget.R = body

@@ -17,9 +17,9 @@ func (m *model) evidenceIn(loads []demand.Load) (sum *revisionerrors.Evidence) {
 	return sum
 }
 
-// failure returns the verdict that the model's new revision fails requests, or nil if it does not. A verdict is kept
-// until the manager has recorded it. It does not wait for proxy Pods whose reports are missing, because holding a
-// rollout takes no capacity away from the model.
+// failure returns a Failure if the model's new revision fails requests, and nil otherwise. Once found, a Failure is
+// kept until the manager has recorded it. The analysis does not wait for proxy Pods whose reports are missing, because
+// holding a rollout takes no capacity away from the model.
 func (m *model) failure(last *podreport.Failure, planes []demand.Plane, key string, now time.Time) *podreport.Failure {
 	if last != nil && last.Comparison == m.comparison {
 		return last

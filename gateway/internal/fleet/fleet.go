@@ -98,7 +98,7 @@ func reports(planes []Plane) []demand.Plane {
 		next, deleted := demand.Plane{Name: p.Name, CanReport: p.Load.CanReport}, p.pod.DeletionTimestamp
 		switch {
 		case deleted != nil && time.Now().After(deleted.Time):
-			continue // The Pod's grace period is over. On a lost node, its report would otherwise be missing forever.
+			continue // The Pod's grace period is over, so its report does not count as missing. If the Pod is on a lost node, the report would otherwise be missing forever.
 		case p.Replica == "":
 			next.Missing = "is not connected to the control plane"
 		case deleted == nil && !isReady(p.pod):

@@ -43,8 +43,8 @@ type index struct {
 	// routed contains the models that each Gateway routes to, by model key.
 	routed map[types.NamespacedName]map[string]*routedModel
 	envoy  map[types.NamespacedName]bool
-	// queued maps each KIND/NAMESPACE/NAME with which a policy can refer to a model that has a queue to that model's
-	// key.
+	// queued finds the models that have a queue. It maps each KIND/NAMESPACE/NAME with which a policy can refer to such
+	// a model to the model's key.
 	queued map[string]string
 }
 
@@ -77,8 +77,8 @@ type model struct {
 	comparison string
 }
 
-// hasSameQuestions reports whether two index entries for a model have the same Gateways, and request the same reports
-// from the proxy Pods: on draining Pods, a load query and a revision comparison.
+// hasSameQuestions reports whether two index entries for a model have the same Gateways, and ask the proxy Pods to
+// report on the same draining Pods, load query and revision comparison.
 func (m *model) hasSameQuestions(other *model) bool {
 	return slices.Equal(m.gateways, other.gateways) && maps.EqualFunc(m.draining, other.draining, slices.Equal) &&
 		m.loadQueryTime.Equal(other.loadQueryTime) && m.comparison == other.comparison

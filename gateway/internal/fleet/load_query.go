@@ -8,8 +8,8 @@ import (
 )
 
 // Before a scale-down, the manager requests a load query (a demand.Survey of each server's load) through the model's
-// status. The query reaches the proxy Pods with their advice, and their results come back in their Leases. The leader
-// then writes the sum to the model's HTTPRoute.
+// status. The query reaches the proxy Pods in the control plane's demand.Advice, and each Pod's result comes back in
+// its Lease. The leader then writes the sum to the model's HTTPRoute.
 
 // addLoadQueries records the models for which the manager has requested a load query.
 func (x *index) addLoadQueries(r *translate.Resources) {
@@ -36,9 +36,9 @@ func (m *model) acceptLoadQuery(backends []demand.Load) *demand.Survey {
 	return m.sumLoadQueries(backends, m.podAt)
 }
 
-// totalLoadQuery returns the load query result for the manager, summed over the proxy Pods. It returns nil until all
-// proxy Pods have responded, except for Pods whose reports are missing: a partial result is better than none. Once a
-// query has a result, that result does not change.
+// totalLoadQuery returns the result of the manager's query for the servers' load, summed over the proxy Pods. It
+// returns nil until the proxy Pods have all responded. It does not wait for Pods whose reports are missing, because a
+// partial result is better than none. Once a query has a result, that result does not change.
 func (m *model) totalLoadQuery(last *demand.Survey, planes []demand.Plane, key string) *demand.Survey {
 	if last.Answers(m.loadQueryTime) {
 		return last
@@ -52,8 +52,9 @@ func (m *model) totalLoadQuery(last *demand.Survey, planes []demand.Plane, key s
 	return m.sumLoadQueries(loads, func(pod string) string { return pod })
 }
 
-// sumLoadQueries sums load query results by Pod. It returns nil unless every load contains a result for the current
-// query. podOf maps a server to its Pod, or to "" if the server does not belong to a Pod of the model.
+// sumLoadQueries sums, by Pod, the results of the query for the servers' load. It returns nil unless every element of
+// loads contains a result for the current query. podOf maps a server to its Pod, or to "" if the server does not belong
+// to a Pod of the model.
 func (m *model) sumLoadQueries(loads []demand.Load, podOf func(server string) string) *demand.Survey {
 	if m.loadQueryTime.IsZero() {
 		return nil
@@ -69,7 +70,7 @@ func (m *model) sumLoadQueries(loads []demand.Load, podOf func(server string) st
 			}
 		}
 	}
-	// The result shares the space in the route's condition with the draining Pods.
+	// Limit the result, because it shares the space in the route's condition with the list of draining Pods.
 	sum.Limit(maxDrainsOfModel - len(m.draining))
 	return sum
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
-// Loads is the part of a View that a program uses to wire it to the other parts of a control plane. Programs reach it
-// through the public package status, so these methods must stay compatible, whereas the rest of View can change.
+// Loads holds the methods of a View that a program uses to connect the View to the other parts of a control plane.
+// Programs reach these methods through the public status package, so they must stay compatible, whereas the rest of
+// View can change.
 type Loads interface {
 	demand.Source
 	Publish(*translate.Resources, *translate.Result)

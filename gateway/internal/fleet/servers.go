@@ -11,9 +11,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 )
 
-// Servers returns the report for the manager about a model's Pods. own is the Gateway of the model's own route, and the
-// report is nil if that Gateway does not route to the model or runs Envoy. last is the previous report, or nil. While
-// isWatched is true, the result can change without an event.
+// Servers returns the report for the manager about a model's Pods. The own argument names the Gateway of the model's
+// own route. The report is nil if that Gateway does not route to the model or runs Envoy. The last argument is the
+// previous report, or nil. While isWatched is true, the result can change without an event.
 func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName, last *podreport.Report) (_ *podreport.Report, isWatched bool, _ error) {
 	x := v.index.Load()
 	if x == nil {

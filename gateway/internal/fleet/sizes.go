@@ -44,9 +44,9 @@ func (m *model) serverSize(reported [demand.Roles]demand.Size) demand.Size {
 	return engine.SizeInQueue(size, m.fixedSlots)
 }
 
-// statedPorts returns, for each port of a role that accepts requests, the size (concurrent sequences) that the Pod's
-// flags state, and the number of role replicas that these ports belong to. Pods that are not Ready count only if no Pod
-// is Ready, so that a canary that fails to start does not change the result.
+// statedPorts returns a size (a number of concurrent sequences) for each of a role's ports that accept requests, as
+// stated by the Pod's flags. It also returns the number of role replicas that these ports belong to. Pods that are not
+// Ready count only if no Pod is Ready, so that a canary that fails to start does not change the result.
 func (m *model) statedPorts(role string) (ports []demand.Size, replicas int) {
 	var ready, others []*corev1.Pod
 	for _, pod := range m.pods {
@@ -91,8 +91,8 @@ func (m *model) replicaSize(role string, port demand.Size) demand.Size {
 	return port
 }
 
-// replicaSizes computes demand.Total.ReplicaSizes: how many sequences a replica of each role runs at once, with a whole
-// replica of the model under the key "".
+// replicaSizes computes demand.Total.ReplicaSizes, which maps each role to the number of sequences that one of its
+// replicas runs at once. The key "" holds that number for a whole replica of the model.
 func (m *model) replicaSizes(reported [demand.Roles]demand.Size) map[string]demand.Size {
 	server := m.serverSize(reported)
 	if m.serving == nil {

@@ -98,7 +98,8 @@ func getKeys(ctx context.Context, c *http.Client, address, setting string) (jwks
 	return keys, nil
 }
 
-// get downloads a document. Its errors name setting, the policy field that led to the address.
+// get downloads a document. The setting argument is the policy field that led to the address, for use in error
+// messages.
 func get(ctx context.Context, c *http.Client, address, setting string) (document []byte, err error) {
 	defer func() {
 		if err != nil {

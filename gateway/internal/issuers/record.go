@@ -25,8 +25,8 @@ const (
 	annotationAskedAt, annotationFetching = "gangway.dev/asked-at", "gangway.dev/fetching"
 )
 
-// record is the ConfigMap that stores an issuer's keys. It does not store the time of the regular fetches, so these
-// write it only when the result changes.
+// record is the ConfigMap that stores an issuer's keys. It does not store the time of a regular fetch, so such a fetch
+// updates the ConfigMap only when the result changes.
 type record struct{ *corev1.ConfigMap }
 
 // Read returns the keys and the last fetch problem that are stored in an issuer's ConfigMap.

@@ -64,9 +64,9 @@ func (s *Syncer) refresh(ctx context.Context, w *DesiredIssuer) (refreshResult, 
 	return latest, nil
 }
 
-// fetchOrAwait fetches an issuer's keys, or waits for another replica's fetch, and returns the record after a fetch
-// that began within the last refreshPause. The replica that succeeds in writing its request time to the record does the
-// fetch.
+// fetchOrAwait fetches an issuer's keys, or waits for another replica to fetch them. It returns the issuer's record as
+// it is after a fetch that began within the last refreshPause. The replica that succeeds in writing its request time to
+// the record does the fetch.
 func (s *Syncer) fetchOrAwait(ctx context.Context, w *DesiredIssuer) (record, error) {
 	for {
 		r, err := s.get(ctx, w.Issuer)

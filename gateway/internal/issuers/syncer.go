@@ -69,9 +69,9 @@ func SetupWithManager(mgr ctrl.Manager, namespace string) (*Syncer, error) {
 	return k, mgr.Add(k)
 }
 
-// SetDesired sets the issuers whose keys are fetched, keyed by key set ID. named contains the IDs of all issuers that
-// policies name. Their stored keys are kept even if no Gateway serves those policies, so that a Gateway can be
-// recreated while an issuer is down.
+// SetDesired sets the issuers whose keys are fetched, indexed by key set ID. The named argument contains the IDs of all
+// issuers that policies refer to. The stored keys of these issuers are kept even if no Gateway serves those policies,
+// so that a Gateway can be recreated while an issuer is down.
 func (s *Syncer) SetDesired(wanted map[string]*DesiredIssuer, named sets.Set[string]) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -37,8 +37,8 @@ type transport struct {
 	start *url.URL
 	// needsTLS is true if all requests must use HTTPS, except for requests to the Service.
 	needsTLS bool
-	// toService handles the requests for the host of start, using serviceScheme. It is nil if the policy does not
-	// specify a Service.
+	// toService handles the requests for the host in the start URL, and sends them with serviceScheme. It is nil if the
+	// policy does not specify a Service.
 	toService     http.RoundTripper
 	serviceScheme string
 	guarded       http.RoundTripper

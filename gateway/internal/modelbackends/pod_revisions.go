@@ -131,7 +131,7 @@ func (r PodRevisions) read(hash, role string, model func() engine.Model) *engine
 }
 
 // servingRole returns the role in the current spec for which a Pod receives requests, or "" if it receives none. After
-// a role has been renamed, only the serving label that the manager has set shows that.
+// the Pod's role has been renamed, the result can be derived only from the serving label that the manager has set.
 func (r PodRevisions) servingRole(pod *corev1.Pod) string {
 	role, serving := pod.Labels[names.LabelRole], ServingValue(pod)
 	front, prefill := engine.RequestRole(r.ms), prefilldecode.Of(r.ms).PrefillRole

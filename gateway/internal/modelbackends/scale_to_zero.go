@@ -65,7 +65,8 @@ func AreUnschedulable(pods []*corev1.Pod) bool {
 	return len(refused) > 0 && !slices.Contains(slices.Collect(maps.Values(refused)), false)
 }
 
-// AwaitQuota reports whether Kueue has gated all of a model's Pods. If it has admitted some, the model may be loading without the others.
+// AwaitQuota reports whether Kueue has gated all of a model's Pods. It is false if Kueue has admitted some of them,
+// because the model may then be loading without the gated Pods.
 func AwaitQuota(pods []*corev1.Pod) bool {
 	isAdmitted := func(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && !kueue.IsGated(pod) }
 	return slices.ContainsFunc(pods, kueue.IsGated) && !slices.ContainsFunc(pods, isAdmitted)

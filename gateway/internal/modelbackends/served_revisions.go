@@ -33,8 +33,8 @@ type ServedRevisions struct {
 // Port is the port of a model's backend.
 type Port struct {
 	Number int32
-	// IsOfRoute is true if the port means "whichever port each Pod accepts requests on". Otherwise a user has asked for
-	// this exact number.
+	// IsOfRoute is true if the Port stands for whichever port each Pod accepts requests on. If it is false, a user has
+	// asked for exactly the port in Number.
 	IsOfRoute bool
 }
 
@@ -121,8 +121,8 @@ func inferNames(revisions []balancing.Revision, models, routed []string) {
 		dropped := slices.IndexFunc(routed, func(name string) bool { return slices.Contains(r.Adapters, name) && isDropped(name) })
 		switch {
 		case len(r.Models) == 0 && r.Others == balancing.MayHaveOthers:
-			// The flags do not show this revision's model name, so assume the names that remain. If an edit only moves
-			// the name into a config file, the last old Pod must not get all requests.
+			// The flags do not show this revision's model name, so assume that it serves the names that remain.
+			// Otherwise, if an edit only moved the name into a config file, the last old Pod would get all requests.
 			r.Models = staying
 		case dropped >= 0 && len(models) > 0 && !slices.ContainsFunc(routed, isBase):
 			// The aliases referred to this dropped adapter. That is not certain if clients could also request the base
@@ -134,8 +134,9 @@ func inferNames(revisions []balancing.Revision, models, routed []string) {
 	}
 }
 
-// hasOnlySecondAdapter reports whether an edit has inserted a new adapter before what was the only routed name, so that
-// revision r serves just the second of the two models. On r, the aliases referred to that second name.
+// hasOnlySecondAdapter detects an edit that has inserted a new adapter before what was the only routed name. It reports
+// whether, after such an edit, revision r serves just the second of the two names in models. On r, the aliases referred
+// to that second name.
 func hasOnlySecondAdapter(r *balancing.Revision, revisions []balancing.Revision, models []string) bool {
 	hasFirst := func(other balancing.Revision) bool { return slices.Contains(other.Adapters, models[0]) }
 	return len(models) == 2 && slices.Contains(r.Adapters, models[1]) && !hasFirst(*r) && slices.ContainsFunc(revisions, hasFirst)
@@ -156,7 +157,7 @@ func ForNames(s *aiinfrav1alpha1.VLLMServiceSpec) aiinfrav1alpha1.VLLMServiceSpe
 }
 
 // declaredPort returns the port that spec.port has given to a VLLMService's Pod. If the Pod does not declare that port,
-// it returns the argument otherwise.
+// the result is the value of the "otherwise" argument.
 func declaredPort(s *engine.Server, otherwise int32) int32 {
 	for _, p := range s.Container().Ports {
 		if p.Name == names.PortHTTP {
@@ -183,8 +184,8 @@ func HasEnded(pod *corev1.Pod) bool {
 type servingPod struct {
 	pod  *corev1.Pod
 	port int32
-	// names are the model names that the Pod serves, and namesOfSpec are the names that its replacement would serve.
-	// Neither has Servers set.
+	// names holds the model names that the Pod serves, and namesOfSpec holds the names that its replacement would
+	// serve. The Servers field is not set in either value.
 	names, namesOfSpec balancing.Revision
 }
 

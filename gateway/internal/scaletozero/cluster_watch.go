@@ -86,8 +86,9 @@ func (w *clusterWatch) markChanged() {
 	}
 }
 
-// run watches one kind, and returns when the watch ends. Every attempt counts as a change, because events may have been
-// missed before it. If watching is not possible, the swap worker therefore falls back to polling.
+// run watches one kind, and returns when the watch ends. Every attempt to open the watch counts as a change in the
+// cluster, because events may have been missed before it. If watching is not possible, the repeated attempts therefore
+// make the swap worker poll.
 func (w *clusterWatch) run(ctx context.Context, kind schema.GroupVersionKind) {
 	events, err := w.open(ctx, kind)
 	if err == nil {

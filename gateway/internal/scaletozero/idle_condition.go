@@ -44,8 +44,9 @@ func DecideIdle(reports []ProxyReport, stored []metav1.Condition, idle time.Dura
 	return idleCondition(reports, isAtZero, idle)
 }
 
-// idleCondition decides from the proxy Pods' reports alone, without schedules, whether a model is idle. Only a request
-// scales a model up, and it scales to zero only if all proxy Pods agree, so restarting a proxy Pod changes nothing.
+// idleCondition decides whether a model is idle. It uses only the proxy Pods' reports, and ignores schedules.
+// Restarting a proxy Pod does not change whether the model is scaled to zero, because only a request scales it up, and
+// it scales to zero only if all proxy Pods agree.
 func idleCondition(reports []ProxyReport, isAtZero bool, idle time.Duration) metav1.Condition {
 	running := func(reason, message string) metav1.Condition {
 		return metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: reason, Message: message}

@@ -32,8 +32,8 @@ import (
 // Routes reads and updates the status of the models' HTTPRoutes. Its implementation is the only writer of route
 // statuses.
 type Routes interface {
-	// Entry returns a route's model, Gangway's entry in its status, and the Gateway of that entry. All three are empty if the route
-	// has no model or no such entry.
+	// Entry returns a route's model, Gangway's entry in the route's status, and the Gateway of that entry. All three
+	// are empty if the route has no model or no such entry.
 	Entry(route *gatewayv1.HTTPRoute) (model string, entry *gatewayv1.RouteParentStatus, gateway types.NamespacedName)
 	// Store updates the route, unless it already contains the Decision. It returns false after a conflict.
 	Store(ctx context.Context, route *gatewayv1.HTTPRoute, d Decision) (isStored bool, err error)

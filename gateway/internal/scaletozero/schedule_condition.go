@@ -77,8 +77,9 @@ var ScheduleChanges = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool { return activeSchedule(e.ObjectOld) != activeSchedule(e.ObjectNew) },
 }
 
-// RoutesOfAutoscaler returns the routes of all models in an autoscaler's namespace that can scale to zero, because the autoscaler's
-// own model is unknown once its RoleScalingAdapter is deleted. It sees every schedule start, so it also sets hasSeenSchedule.
+// RoutesOfAutoscaler returns the routes of all models that can scale to zero in an autoscaler's namespace. It cannot
+// return only the route of the autoscaler's own model, because that model is unknown once its RoleScalingAdapter is
+// deleted. The method is called whenever a schedule starts, so it also sets hasSeenSchedule.
 func (l *Loop) RoutesOfAutoscaler(_ context.Context, a client.Object) (requests []reconcile.Request) {
 	if activeSchedule(a) != "" {
 		l.hasSeenSchedule.Store(true)

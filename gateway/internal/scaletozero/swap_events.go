@@ -20,8 +20,9 @@ const (
 	// pausedMessage explains why a model is paused for a swap. It does not name the waiting model, which can be in
 	// another namespace.
 	pausedMessage = "its GPUs are reserved for a waiting model, so its new requests are buffered until it is swapped out and back in, or the reservation ends"
-	// longPause is how long a pause must last before it is reported in an Event. Every swap pauses its victims for a second or two, until
-	// the proxy Pods have confirmed the pause.
+	// longPause is how long a pause must last before it is reported in an Event. A shorter pause is normal, because
+	// every swap pauses the models that it swaps out for a second or two, until the proxy Pods have confirmed the
+	// pause.
 	longPause = 5 * time.Second
 )
 

@@ -48,10 +48,10 @@ type completedPass struct {
 	input []swapping.Model
 	// validUntil is when the decisions can change even though their input has not.
 	validUntil time.Time
-	// nextOnChange is the earliest time at which a change in the cluster causes a pass.
+	// nextOnChange is the earliest time at which a change in the cluster may trigger the next pass.
 	nextOnChange time.Time
-	// nextOnRequest is the earliest time for any pass. It limits the load on the API server if listing takes more than
-	// a second.
+	// nextOnRequest is the earliest time at which a change in the input causes a pass. It limits the load on the API
+	// server if listing takes more than a second.
 	nextOnRequest time.Time
 }
 
@@ -197,7 +197,7 @@ func (l *Loop) store(ctx context.Context, input []swapping.Model, decisions []De
 	return true, nil
 }
 
-// SwapsOfProxy triggers a pass if a proxy's Pod or Lease affects a model with yieldSeconds.
+// SwapsOfProxy triggers a model swapping pass if o, a proxy Pod or its Lease, affects a model with yieldSeconds.
 func (l *Loop) SwapsOfProxy(_ context.Context, o client.Object) []reconcile.Request {
 	for _, m := range l.models() {
 		if m.isSwappable() && slices.Contains(m.gateways, fleet.GatewayOf(o)) {

@@ -100,8 +100,8 @@ func findCanariesOfVLLMService(ctx context.Context, from client.Reader, t target
 		return canaries{}, nil, fmt.Errorf("get the Deployment of the VLLMService: %w", err)
 	}
 	isRollingOut := d.Status.UpdatedReplicas < d.Status.Replicas
-	// With more unscheduled Pods than new Pods, the old template does not fit either. With fewer, the new template does
-	// fit, and the cluster is simply full.
+	// If there are more unscheduled Pods than new Pods, the old template does not fit either. If there are fewer, the
+	// new template does fit, and the cluster is simply full.
 	onlyNewTemplateFails := len(unscheduled) == int(d.Status.UpdatedReplicas)
 	if !isRollingOut || !onlyNewTemplateFails {
 		return canaries{}, unscheduled, nil

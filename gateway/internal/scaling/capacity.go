@@ -52,8 +52,8 @@ func findCapacityProblem(ctx context.Context, from client.Reader, t target, now 
 	for _, pod := range others {
 		causes = append(causes, fmt.Sprintf("Pod %q is not scheduled: %s", pod.Name, whyUnscheduled(pod, now)))
 	}
-	// A condition does not say whose Pods are rejected, so ignore it if there are canaries. Requesting replicas that
-	// cannot start is the lesser harm.
+	// A condition does not say whether the rejected Pods belong to canaries, so ignore the conditions if there are
+	// canaries. The autoscaler may then request replicas that cannot start, which is the lesser harm.
 	for _, c := range t.conditions {
 		isRejected := c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(rejectionReasons, c.Reason)
 		if isRejected && !found.exist {

@@ -7,8 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/autoscale"
 )
 
-// division is an entry of status.nameSplit.divisions, which says how replicas are divided between the earlier revision
-// and the update revision, together with the target's own replica counts.
+// division combines an entry of status.nameSplit.divisions with the scale target's own replica counts. Such an entry
+// says how replicas are divided between the earlier revision and the update revision.
 type division struct {
 	workloadv1alpha1.DivisionStatus
 	// wanted is the replica count in the spec. Replicas beyond it are surge replicas.

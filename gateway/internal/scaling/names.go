@@ -35,7 +35,8 @@ func readNameSplit(t target, most int) nameSplit {
 	s := nameSplit{names: [...][]string{autoscale.Earlier: ms.Status.NameSplit.Earlier, autoscale.Update: ms.Status.NameSplit.Update}}
 	divisions := ms.Status.NameSplit.Divisions
 	if len(divisions) == 0 {
-		// A Gangway 0.6 manager does not report how many replicas the names need, so keep all replicas.
+		// A Gangway 0.6 manager does not report how many replicas are needed to serve all model names, so keep all
+		// replicas.
 		s.floor = min(t.replicas, most)
 		return s
 	}
@@ -53,8 +54,8 @@ func readNameSplit(t target, most int) nameSplit {
 	return s
 }
 
-// requestsFor estimates how many of a target's requests can be served by only one side of the rollout. requests is the
-// target's part of total.
+// requestsFor estimates how many of a scaling target's requests can be served by only one side of the rollout (the old
+// or the new replicas). The requests argument is the part of total that belongs to this target.
 func (s nameSplit) requestsFor(requests demand.Requests, total demand.Total) (only [autoscale.Sides]int) {
 	all := total.Demand()
 	if all == 0 {
@@ -70,7 +71,8 @@ func (s nameSplit) requestsFor(requests demand.Requests, total demand.Total) (on
 	return only
 }
 
-// describe formats the first exclusive model name of each given side for a message, with the number of further names.
+// describe formats, for a message, the model names that only the given sides of the rollout serve. For each side, it
+// gives the first name and the number of further names.
 func (s nameSplit) describe(sides ...autoscale.Side) (text string) {
 	for _, side := range sides {
 		names := s.names[side]

@@ -64,10 +64,11 @@ type autoscalerHistory struct {
 	autoscale.History
 }
 
-// NewReconciler returns a Reconciler without any history, as a new leader needs. It uses c to read ModelAutoscalers and
-// for all writes. It reads everything else from cached, whose objects may have been transformed by Strip, and which
-// must contain only the Pods without a node. Unless cached is a modelautoscalers.Indexed reader, each pass lists all
-// autoscalers in the namespace. The registry can be nil.
+// NewReconciler returns a Reconciler without any history, which is how a new leader starts. The registry can be nil.
+//
+// The Reconciler uses c to read ModelAutoscalers and for all writes, and reads everything else from the cached reader.
+// That reader's objects may have been transformed by Strip, and the only Pods in it must be the Pods without a node.
+// Unless it is a modelautoscalers.Indexed reader, each pass lists all autoscalers in the namespace.
 func NewReconciler(
 	c client.Client, cached client.Reader, loads demand.Source, clock clock.PassiveClock, recorder events.EventRecorder, registry prometheus.Registerer,
 ) *Reconciler {
@@ -136,8 +137,8 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	p.missing, p.requests = total.Missing, p.partOf(total.Requests).All()
 	p.seen = autoscale.Observation{
 		Time: now, Requests: p.partOf(total.InSequences()), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
-		// A RoleScalingAdapter also reports a rejection for a count that is too low, which must not block scaling it
-		// up.
+		// A RoleScalingAdapter also reports a rejection if its replica count is too low. That rejection must not block
+		// a scale-up of the adapter.
 		LacksCapacity: p.capacityProblem != nil && p.serving < p.replicas,
 		ScaledToZero:  meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
 	}
@@ -226,7 +227,8 @@ func (r *Reconciler) report(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	updated.Status = p.status(a, metav1.NewTime(r.clock.Now()))
 	r.metrics.record(updated, p)
 	if !equality.Semantic.DeepEqual(a.Status, updated.Status) {
-		// The default status does not contain these fields, so the patch must include them even if they are 0.
+		// The default status does not contain Requests and ServingReplicas. Setting them to -1 in the base of the patch
+		// makes the patch include them even if they are 0.
 		before := a.DeepCopy()
 		before.Status.Requests, before.Status.ServingReplicas = -1, -1
 		if err := r.client.Status().Patch(ctx, updated, client.MergeFrom(before)); err != nil {

@@ -14,7 +14,7 @@ const fromSpec = "spec.targetRequests"
 // requestTarget is the number of concurrent requests per replica that the autoscaler aims for: spec.targetRequests, or
 // its default.
 type requestTarget struct {
-	// requests is 0 while the target is not known. source says where the value comes from.
+	// The requests field is 0 while the target is not known. The source field says where its value comes from.
 	requests int
 	source   string
 	// replica is how many sequences a replica runs at once.

@@ -25,7 +25,8 @@ type target struct {
 	subject modelautoscalers.Subject
 	// modelServing is nil for a VLLMService.
 	modelServing *workloadv1alpha1.ModelServing
-	// only is set if the target is the prefill or the decode role, each of which scales on its own requests only.
+	// The field named only is set if the target is the prefill or the decode role. Each of these roles scales on just
+	// its own requests.
 	only              *demand.Role
 	replicas, serving int
 	// unusable counts the replicas of a new revision that will not serve, because they do not fit on any node or

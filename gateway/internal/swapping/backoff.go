@@ -29,7 +29,7 @@ func (m *modelState) backoffEnd() time.Time {
 }
 
 // clearBackoff forgets a model's failures once it has served, or has been edited or restarted. An expired backoff is
-// cleared only for a model in demand, so that no route is written while nothing happens.
+// cleared only for a model in demand, so that the expiry alone does not cause a write to the model's route.
 func (p *pass) clearBackoff(m *modelState) {
 	isEdited := p.cluster != nil && m.Template != m.failure.Template
 	switch {
@@ -54,8 +54,8 @@ func (p *pass) recordLostCapacity(m *modelState) {
 	if freedAt.IsZero() {
 		return
 	}
-	// Began must be later than the victims' swap-out. Otherwise enqueue would find that swap-out again, and each pass
-	// would count another failure.
+	// Reset Began, which must be later than the swap-out of the models that yielded their GPUs to m. Otherwise enqueue
+	// would find that swap-out again, and each pass would count another failure.
 	m.next.Swap.OthersYieldedAt, m.next.Swap.Began = time.Time{}, p.now
 	switch {
 	case !p.isOverdue(m) && p.hasScheduledSince(freedAt, m.nodes):

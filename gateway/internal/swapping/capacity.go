@@ -55,9 +55,10 @@ func (m *modelState) isAdditional(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(m.Additional, func(pods []*corev1.Pod) bool { return slices.Contains(pods, pod) })
 }
 
-// willFit reports whether a model's first replica will fit once the victims have stopped, next to the capacity that
-// other queued models have claimed and the competing replicas. A competitor takes whichever GPU becomes free first, so
-// it is not enough that some placement has capacity for all of them.
+// willFit reports whether a model's first replica will fit once the victims (the models to swap out) have stopped. The
+// replica must fit next to the competing replicas, and next to the capacity that other queued models have claimed. A
+// competitor takes whichever GPU becomes free first, so it is not enough that some placement has capacity for all of
+// them.
 func (p *pass) willFit(m *modelState, competitors []competitor, victims []*modelState) bool {
 	cluster := p.expected(m, victims)
 	competitors = p.competitorsThatFit(cluster, competitors, victims)

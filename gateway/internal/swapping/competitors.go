@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// competitor is an unscheduled replica or role replica that competes with a waiting model for capacity, because it is
-// not withheld for that model. It takes the next free capacity that it fits into. Its Pods may not exist yet.
+// competitor is an unscheduled replica or role replica that competes with a waiting model for capacity. Because it is
+// not held back in favor of that model, it takes the next free capacity that it fits into. Its Pods may not exist yet.
 type competitor struct {
 	// index distinguishes the competitors of one waiting model.
 	index int
@@ -89,8 +89,8 @@ func (m *modelState) isRecovering() bool {
 	return !m.LacksCapacity && !m.isQueued && !slices.ContainsFunc(slices.Concat(m.replicas...), capacity.IsHolding)
 }
 
-// competitorsThatFit returns the competitors that would be scheduled in a cluster, one after the other, next to the
-// capacity that queued models have claimed.
+// competitorsThatFit returns the competitors that would be scheduled in a cluster, trying them one after the other.
+// They cannot use the capacity that queued models have claimed.
 func (p *pass) competitorsThatFit(cluster *capacity.Cluster, competitors []competitor, victims []*modelState) (scheduled []competitor) {
 	taken := firstReplicas(p.claimants)
 	for _, r := range competitors {
@@ -123,8 +123,8 @@ func (p *pass) extendForCompetitors(m *modelState, competitors []competitor, vic
 	return p.withoutNeedless(m, competitors, victims), true
 }
 
-// withCompetitorsAsVictims selects as victims the candidates that have competing replicas, and as many other candidates
-// as are still needed.
+// withCompetitorsAsVictims selects the victims (the models to swap out) from the candidates. It takes the candidates
+// that have competing replicas, and as many other candidates as are still needed.
 func (p *pass) withCompetitorsAsVictims(m *modelState, competitors []competitor, candidates []candidate) (_ []candidate, fits bool) {
 	hasCompetitor := func(c candidate) bool {
 		return slices.ContainsFunc(competitors, func(r competitor) bool { return r.model == c.modelState })

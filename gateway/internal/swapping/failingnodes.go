@@ -29,8 +29,9 @@ import (
 // use again after this time.
 const exclusionTime = time.Hour
 
-// failingNodesOf returns the nodes that a ModelServing has left after failed startups, according to its status. If the model is still
-// failing, startupFailure is the cause, and the result also includes the node that the model has yet to leave, with a zero time.
+// failingNodesOf returns the nodes that a ModelServing has left after failed startups, according to its status. The
+// startupFailure argument is the cause if the model is still failing. In that case, the result also includes the node
+// that the model has yet to leave, with a zero time.
 func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []workloadv1alpha1.MoveStatus {
 	nodes := slices.Clone(ms.Status.AvoidedNodes)
 	for _, record := range ms.Status.FailedStarts {
@@ -48,8 +49,8 @@ func failingNodesOf(ms *workloadv1alpha1.ModelServing, startupFailure string) []
 	return slices.DeleteFunc(nodes, func(move workloadv1alpha1.MoveStatus) bool { return exitlog.IsUnrelatedToNode(move.Error) })
 }
 
-// excludeFailingNodes decides which models exclude nodes in this pass. It adds the models that are leaving a failing node to the queue.
-// It also returns the failed models that cannot get another node yet.
+// excludeFailingNodes decides which models exclude nodes in this pass. It returns the queue, with the models that are
+// leaving a failing node added to it. It also returns the failed models that cannot get another node yet.
 func (p *pass) excludeFailingNodes(queue []*modelState) (_, staying []*modelState) {
 	for _, m := range p.models {
 		if len(m.FailingNodes) == 0 {
@@ -89,7 +90,8 @@ func (p *pass) nodesToExclude(m *modelState) (nodes []string) {
 	return slices.Compact(nodes)
 }
 
-// isStrandedOn reports whether a model is in demand, has failed to start, and has no replica that is loading on other nodes.
+// isStrandedOn reports whether a model is in demand, has failed to start, and has no replica that is loading on nodes
+// other than the given ones.
 func (m *modelState) isStrandedOn(nodes []string) bool {
 	isElsewhere := func(replica []*corev1.Pod) bool {
 		return !slices.ContainsFunc(replica, func(pod *corev1.Pod) bool {
@@ -105,8 +107,8 @@ func (p *pass) tryExclusion(m *modelState, nodes []string) {
 	if !isUnderWay && p.isBefore(m.failure.NextExclusion) {
 		return
 	}
-	// The capacity estimate identifies a model by its modelState pointer, so the restricted replica is tried in place,
-	// and the change is undone if necessary.
+	// The capacity estimate identifies a model by its modelState pointer, so the exclusion is tried on m itself rather
+	// than on a copy. The change is undone if necessary.
 	unrestricted := m.Model
 	m.Model = unrestricted.excluding(nodes)
 	_, worst := p.selectVictims(m, p.competitorsOf(m))
@@ -117,8 +119,9 @@ func (p *pass) tryExclusion(m *modelState, nodes []string) {
 	}
 }
 
-// isExclusionRejected reports whether the scheduler has had enough time, and still finds no other node for a model. The estimate
-// does not know every constraint. For example, the model's volume may be on the failing node.
+// isExclusionRejected reports whether the scheduler has had enough time, and still finds no node for a model that
+// excludes its failing nodes. That can happen because Gangway's capacity estimate does not know every constraint. For
+// example, the model's volume may be on the failing node.
 func (p *pass) isExclusionRejected(m *modelState) bool {
 	isRejected := m.Swap.ExcludedNodes != "" && m.LacksCapacity && p.isOverdue(m)
 	return isRejected && (!m.isInDemand() || !p.isBefore(m.Swap.Began.Add(schedulerTimeout)))

@@ -25,8 +25,9 @@ func (m *modelState) isDiverted() bool {
 	return m.Use == demand.Diverted || m.hasRequests() && m.fallsBackSoon()
 }
 
-// isServedBy reports whether another model serves a waiting model's requests. If that model were swapped out, nothing would serve
-// them during the cold start, and the same requests would then swap the two models back. An active schedule prevents the latter.
+// isServedBy reports whether the other model serves the requests of m, which is waiting. If the other model were
+// swapped out, nothing would serve those requests during m's cold start. The same requests would then swap the two
+// models back, unless m has an active schedule.
 func (m *modelState) isServedBy(other *modelState) bool {
 	if !m.isDiverted() || m.HasActiveSchedule || other.hasFailed() {
 		return false

@@ -38,16 +38,16 @@ type submission struct {
 	lacking    []kueuequota.Quota
 	// lacksResourceQuota is true if a ResourceQuota would reject the Pods. Kueue never sees them, so the capacity estimate decides instead.
 	lacksResourceQuota bool
-	// resubmits is true if the model deletes its Pods, so that Kueue evaluates a new Workload and gives a fresh
-	// verdict.
+	// resubmits is true if the model deletes its Pods, so that Kueue evaluates a new Workload and makes a fresh
+	// admission decision.
 	resubmits bool
 }
 
 // UsesKueue reports whether the decision for a model depends on Cluster.Kueue. It is valid after Observe.
 func (m *Model) UsesKueue() bool { return slices.ContainsFunc(m.FirstReplica, kueuequota.IsSubmitted) }
 
-// readVerdicts reads Kueue's admission decision into the submission of each model that uses Kueue. It also applies to
-// the model's first replica the ResourceFlavors that the replica will probably get.
+// readVerdicts stores Kueue's admission decision in the submission (modelState.kueue) of each model that uses Kueue. It
+// also works out which ResourceFlavors the model's first replica will probably get, and applies them to that replica.
 func (p *pass) readVerdicts() {
 	for _, m := range p.models {
 		if !m.UsesKueue() {
@@ -134,7 +134,8 @@ func (p *pass) useOption(m *modelState, option kueuequota.Option) {
 	admitted := *m.Model
 	admitted.FirstReplica = option.Pods
 	m.Model, m.kueue.shortfalls, m.kueue.lacking = &admitted, nil, nil
-	// Kueue repeats its old verdict until a moment after the victims have released their quota. That must not cause a second swap.
+	// For a moment after the victims have released their quota, Kueue still reports its earlier admission decision.
+	// That outdated decision must not cause a second swap.
 	if p.hadClaim(m) {
 		return
 	}
@@ -167,7 +168,8 @@ func (p *pass) workloadsBeside(m *modelState) (others []*kueuequota.Workload) {
 	return others
 }
 
-// lastToStop returns the Pod that represents a Workload's quota in the estimate, because the quota is held until all Pods have stopped.
+// lastToStop returns the Pod of a Workload that is expected to stop last. The capacity estimate attributes the
+// Workload's quota to that Pod, because the quota is held until all Pods have stopped.
 func (p *pass) lastToStop(w *kueuequota.Workload) *corev1.Pod {
 	rank := func(pod *corev1.Pod) int {
 		switch m := p.owners[pod]; {
@@ -249,11 +251,12 @@ func (p *pass) hasUnrelatedCompetitor(m *modelState) bool {
 	})
 }
 
-// verdictTime is how long Kueue usually needs to evaluate new Pods, including the time that the manager needs to create them.
+// verdictTime is how long Kueue usually needs to evaluate new Pods for admission, including the time that the manager
+// needs to create them.
 const verdictTime = 10 * time.Second
 
 // kueueObstacle returns the Kueue-related reason why no swap can be planned for a model, or the zero Cause if Kueue's
-// verdict allows a swap.
+// admission state allows a swap.
 func (p *pass) kueueObstacle(m *modelState) swapstate.Cause {
 	s := m.kueue
 	switch {

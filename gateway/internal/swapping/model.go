@@ -29,7 +29,8 @@ type Model struct {
 	Demand
 	// IsUnschedulable is true if the scheduler or a quota has rejected all of the model's replicas.
 	IsUnschedulable bool
-	// IsFreeingCapacity is true while a rollout or a recovery stops the model's last Pods, whose capacity its new Pods need.
+	// IsFreeingCapacity is true while a rollout or a recovery stops the model's last Pods, and the model's new Pods
+	// need the capacity that those Pods occupy.
 	IsFreeingCapacity bool
 	// FailsToStart is true if the manager reports that the model has failed to start (swapstate.ReasonFailedToStart).
 	FailsToStart bool
@@ -113,7 +114,8 @@ func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []sche
 	if status != nil && status.Start != nil && status.Start.RoomFreedTime != nil {
 		m.FreedCapacityAt = status.Start.RoomFreedTime.Time
 	}
-	// A failure of the earlier Pods must not count against an edit that the manager has not seen yet.
+	// Ignore a failure that was reported for an earlier generation. It concerns the earlier Pods, and must not count
+	// against an edit that the manager has not seen yet.
 	if trouble.Reason == swapstate.ReasonFailedToStart && trouble.ObservedGeneration == object.GetGeneration() {
 		m.StartupFailure = trouble.Message
 	}

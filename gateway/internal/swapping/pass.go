@@ -62,7 +62,8 @@ type modelState struct {
 	// kueue is nil unless the model's Pods need Kueue's admission.
 	kueue *submission
 
-	// isQueued is true while the model waits for capacity. Its Pods then do not count, because it claims one replica instead.
+	// isQueued is true while the model waits for capacity. The model then claims the capacity for one replica, so its
+	// Pods do not count.
 	isQueued bool
 	// isTooLarge is true if the model has left the queue because it would not fit even if it had the pool to itself.
 	isTooLarge bool
@@ -71,10 +72,10 @@ type modelState struct {
 	nodes sets.Set[string]
 	// victims are the models that this pass is swapping out for this model.
 	victims []*modelState
-	// reserved are the victims that this model pauses one by one as they become idle, while it waits for the last of
-	// them.
+	// reserved lists the models to swap out that this model pauses one by one as they become idle, while it waits for
+	// the last of them.
 	reserved []*modelState
-	// loadingVictim is one of the models that this model waits for, if that model is still loading.
+	// loadingVictim is a model that has to be swapped out for this model but is still loading, if there is one.
 	loadingVictim *modelState
 	// reservedFor is the waiting model that needs this model's GPUs. Models behind it in the queue must not take them.
 	reservedFor *modelState
@@ -149,7 +150,8 @@ func (m *modelState) isHolder() bool { return !m.isQueued && !m.isLeaving() }
 
 // hasReplica reports whether a model keeps a replica that serves or whose required Pods are scheduled.
 func (m *modelState) hasReplica() bool {
-	// Pods on a lost node still look scheduled, so the manager's report applies until their replacements are scheduled.
+	// Pods on a lost node still look scheduled. So trust the manager's report that the model lacks capacity until their
+	// replacements are scheduled.
 	if m.LacksCapacity && len(m.Urgent) > 0 {
 		return false
 	}

@@ -56,8 +56,8 @@ func (p *pass) enqueue(m *modelState) {
 	case next.WaitsSince.IsZero() && m.isInDemand():
 		next.WaitsSince = p.uniquePosition(cmp.Or(m.Since, p.now))
 	}
-	// Recover a swap-out from the victims' state. Their routes are written first, and the leader may have changed
-	// before this model's route was written.
+	// Use the victims' state to find out whether they have been swapped out for this model. Their routes are written
+	// first, and the leader may have changed before this model's route was written.
 	for _, other := range p.models {
 		stored := &other.Swap // Use the stored state, because enqueue clears For in the next state.
 		if other.next.Swap.Phase == swapstate.Yielded && stored.For.Equal(next.WaitsSince) && stored.Began.After(next.Began) {
@@ -72,8 +72,8 @@ func (p *pass) expectsRetry(m *modelState) bool {
 	return next.Phase == swapstate.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
-// uniquePosition returns the first time from since on that no model uses as its queue position. Positions must be
-// unique, because a victim identifies the waiting model by that time.
+// uniquePosition returns the earliest time, at or after the given one, that no model uses as its queue position.
+// Positions must be unique, because a model that yields its GPUs identifies the waiting model by that time.
 func (p *pass) uniquePosition(since time.Time) time.Time {
 	for slices.ContainsFunc(p.models, func(m *modelState) bool { return m.next.Swap.WaitsSince.Equal(since) }) {
 		since = since.Add(time.Nanosecond)
@@ -85,8 +85,8 @@ func (p *pass) uniquePosition(since time.Time) time.Time {
 func (p *pass) processQueue(queue []*modelState) {
 	p.present = p.cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]
-		// A DRA ResourceClaim that has outlived its Pod counts as released. The scheduler waits for it anyway, and its
-		// release would not trigger another pass.
+		// Treat the devices of a DRA ResourceClaim that has outlived its Pod as free. The scheduler waits for their
+		// release anyway, and that release would not trigger another pass.
 		return m != nil && m.isQueued && !m.IsAtZero || capacity.IsPlaceholder(pod) && p.willStop(pod)
 	})
 	p.candidates = slices.SortedStableFunc(slices.Values(p.models), byVictimPreference)
@@ -116,9 +116,10 @@ func (p *pass) processQueue(queue []*modelState) {
 	p.recordIdleness(append(waiting, stranded...))
 }
 
-// offerFreedCapacity lets the models ahead in the queue claim what a swap has freed beyond its own need. They may not have been allowed to
-// swap out that victim themselves, and the models behind them would otherwise get the rest of its GPUs. Models in a Kueue queue are
-// skipped, because their Pods are deleted during the swap and they need a new verdict.
+// offerFreedCapacity lets the models further ahead in the queue claim the capacity that a swap has freed beyond what it
+// needed. These models may not have been allowed to swap out the yielding model themselves, and the models behind them
+// would otherwise get the rest of its GPUs. Models in a Kueue queue are skipped, because their Pods are deleted during
+// the swap and Kueue has to decide on their admission again.
 func (p *pass) offerFreedCapacity(ahead []*modelState) {
 	for _, m := range ahead {
 		hasNoVictims := m.next.Swap.Phase == swapstate.Waiting && m.victims == nil && m.reserved == nil
@@ -128,8 +129,8 @@ func (p *pass) offerFreedCapacity(ahead []*modelState) {
 	}
 }
 
-// removeTooLarge takes the models that no swap can help out of the queue. They get Pods anyway, so that the scheduler can
-// explain the problem and a node autoscaler can add nodes.
+// removeTooLarge removes models from the queue if they are so large that no swap can help them. They get Pods anyway,
+// so that the scheduler can explain the problem and a node autoscaler can add nodes.
 func (p *pass) removeTooLarge(queue []*modelState) []*modelState {
 	withoutPool := map[string]*capacity.Cluster{}
 	for _, m := range queue {
@@ -149,8 +150,8 @@ func (p *pass) removeTooLarge(queue []*modelState) []*modelState {
 	return slices.DeleteFunc(queue, func(m *modelState) bool { return m.isTooLarge })
 }
 
-// queuePosition returns the time by which the queue is sorted. A model goes last if it has no requests, or could not
-// use the GPUs that it was given.
+// queuePosition returns the time by which a model is sorted in the queue. A model goes last if it has no requests, or
+// if it could not use the GPUs that it was given.
 func (p *pass) queuePosition(m *modelState) time.Time {
 	if m.next.Swap.WaitsSince.IsZero() || p.isOverdue(m) || p.isInBackoff(m) {
 		return p.now.Add(time.Hour)

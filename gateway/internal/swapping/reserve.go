@@ -24,30 +24,34 @@ import (
 const (
 	// idleMemory is how long a model still counts as recently idle after it was last seen idle.
 	idleMemory = 10 * time.Minute
-	// headStart is how long models further back in the queue must leave an idle, unpaused victim alone, in case the
-	// waiting model's other victims become idle too.
+	// headStart protects a waiting model's victim that is idle but not paused. Models further back in the queue must
+	// leave that victim alone for this long, in case the waiting model's other victims become idle too.
 	headStart = 20 * time.Second
-	// pauseAllowance is how long a pause may delay requests in addition to the victims' yieldSeconds, which is the time
-	// that they need to become idle.
+	// pauseAllowance is how much longer than the yielding models' yieldSeconds a pause may delay requests. Those models
+	// need their yieldSeconds just to become idle.
 	pauseAllowance = time.Minute
 	// minHoldToPause is the lowest holdSeconds with which a model can be paused. It leaves time to resume the model
 	// before its buffered requests time out.
 	minHoldToPause = 10 * time.Second
-	// minHoldToOvertake is the minimum that is assumed for the holdSeconds of a model that waits behind another model's
-	// reservation.
+	// minHoldToOvertake is a lower bound for the holdSeconds of a model that waits behind another model's reservation.
+	// A shorter holdSeconds counts as this value, so that the waiting model cannot end every reservation within
+	// seconds.
 	minHoldToOvertake = time.Minute
-	// reservationBackoff is how long a model that stayed busy throughout a reservation cannot cause another one.
+	// reservationBackoff applies to a victim that stayed busy throughout a reservation. For this long, that victim
+	// cannot cause another reservation.
 	reservationBackoff = 2 * time.Minute
 )
 
-// reserve keeps other queued models away from a waiting model's victims while some of the victims are not available
-// yet. If mayPause is true, it also pauses the victims that are already idle.
+// reserve keeps other queued models from taking the victims of the waiting model m (the models that are to yield their
+// GPUs to it) while some of those victims are not available yet. If mayPause is true, it also pauses the victims that
+// are already idle.
 func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 	isReserved := func(v *modelState) bool { return v.reservedFor != nil }
 	if mayPause && !slices.ContainsFunc(victims, isReserved) {
 		m.reserved = victims
 	}
-	// A model that loads for its own requests becomes idle eventually, but that can take too long to pause the others.
+	// A victim that is loading to serve its own requests becomes idle eventually. However, that can take too long to
+	// keep the other victims paused in the meantime.
 	if i := slices.IndexFunc(victims, func(v *modelState) bool { return v.Use == demand.Wanted && !v.Serves && !v.hasFailed() }); i >= 0 {
 		m.loadingVictim = victims[i]
 	}
@@ -64,8 +68,9 @@ func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 	}
 }
 
-// keepPausesForRetries continues the pauses for the models whose clients are between two attempts. A client with a short timeout
-// would otherwise restart the reservation with each attempt. Nothing is swapped out until a request is waiting again.
+// keepPausesForRetries keeps models paused for a waiting model whose clients are between two attempts. A client with a
+// short timeout would otherwise restart the reservation with each attempt. Nothing is swapped out until a request is
+// waiting again.
 func (p *pass) keepPausesForRetries() {
 	for _, m := range p.models {
 		if m.isQueued || !p.expectsRetry(m) {
@@ -76,7 +81,8 @@ func (p *pass) keepPausesForRetries() {
 			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
 		})
 		if p.hasPausedTooLong(m, paused) {
-			// No victims are selected for a model outside the queue, so all models that could have been victims back off.
+			// No victims (models to swap out) are selected for a model outside the queue, so all models that could have
+			// been its victims back off.
 			couldBeVictim := func(v *modelState) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
 			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool { return !couldBeVictim(v) }))
 			continue
@@ -110,10 +116,12 @@ func (p *pass) hasPausedTooLong(m *modelState, victims []*modelState) bool {
 	})
 }
 
-// isReservedAgainst reports whether a waiting model must leave a running model to a model ahead of it in the queue.
+// isReservedAgainst reports whether the waiting model m must not swap out the running model holder, because holder is
+// reserved for a model that is ahead of m in the queue.
 func (p *pass) isReservedAgainst(m, holder *modelState) bool {
 	owner, since := holder.reservedFor, m.next.Swap.WaitsSince
-	// A model with a short holdSeconds typically has a fallback. It must not be able to end every reservation within seconds.
+	// Assume a minimum for holdSeconds. A model with a short holdSeconds typically has a fallback, and must not be able
+	// to end every reservation within seconds.
 	bufferTimeout := max(m.BufferTimeout, minHoldToOvertake)
 	switch {
 	case owner == nil:
@@ -140,8 +148,8 @@ func (p *pass) takeOverReservations(victims []*modelState) {
 	}
 }
 
-// giveUpReservation resumes a waiting model's victims, and starts a backoff for the victims that did not become idle in
-// time.
+// giveUpReservation resumes the models that a waiting model was going to swap out (its victims), and starts a backoff
+// for the victims that did not become idle in time.
 func (p *pass) giveUpReservation(m *modelState, victims []*modelState) {
 	for _, v := range victims {
 		if v.hasRequests() && !v.isPausedFor(m) {
@@ -187,8 +195,8 @@ func (m *modelState) idleAt(waiting *modelState) time.Time {
 	case m.isIdle():
 		return m.idleSince()
 	case m.next.Swap.Phase == swapstate.Activated && m.next.Swap.WaitsSince.After(waiting.next.Swap.WaitsSince):
-		// This model has overtaken the waiting model on idle GPUs. If that did not count as idleness, a stream of small
-		// models could do so forever.
+		// This model has overtaken the waiting model by taking idle GPUs. That counts as idleness, because a stream of
+		// small models could otherwise overtake the waiting model forever.
 		return m.next.Swap.Began
 	}
 	return time.Time{}

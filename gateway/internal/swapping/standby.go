@@ -45,9 +45,9 @@ func standbyPods(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) (standby
 	return standby
 }
 
-// continueRelease keeps the release of a model's standby replicas in effect until they are gone. If that takes long,
-// for example because of an open stream or minReadySeconds, their capacity no longer counts as free, so that a waiting
-// model looks for an idle model instead.
+// continueRelease carries forward the decision to remove a model's standby replicas until they are gone. The removal
+// can take long, for example because of an open stream or minReadySeconds. Their capacity then no longer counts as
+// free, so that a waiting model looks for an idle model instead.
 func (p *pass) continueRelease(m *modelState) {
 	if len(m.Standby) == 0 {
 		return
@@ -58,8 +58,9 @@ func (p *pass) continueRelease(m *modelState) {
 	}
 }
 
-// yieldsStandbyPod reports whether one of a model's Pods is on standby, and its capacity counts as free for a waiting model. After the
-// release, the capacity counts as free for all models, because their estimates include the claim that needs it.
+// yieldsStandbyPod reports whether a Pod of m is on standby and the waiting model can count the Pod's capacity as free.
+// Once the standby replicas have been released for a model that needs their capacity, all models count it as free,
+// because their estimates also include that model's claim on it.
 func (m *modelState) yieldsStandbyPod(pod *corev1.Pod, waiting *modelState) bool {
 	return slices.Contains(m.standby, pod) && (!m.standbyNeeded.IsZero() || m.offersStandbyTo(waiting))
 }

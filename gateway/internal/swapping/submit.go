@@ -26,7 +26,8 @@ func (p *pass) removeAwaitingChecks(queue []*modelState) []*modelState {
 	return slices.DeleteFunc(queue, func(m *modelState) bool { return !m.isQueued })
 }
 
-// submit lets the models that wait for Kueue create Pods, and scales the models that must withdraw to zero.
+// submit allows the models that wait for Kueue to create Pods. It scales a model to zero instead if its Pods could take
+// the quota or the nodes that another model is about to get.
 func (p *pass) submit() {
 	inOrder := slices.DeleteFunc(slices.Clone(p.models), func(m *modelState) bool { return m.kueue == nil })
 	slices.SortStableFunc(inOrder, func(a, b *modelState) int { return p.queuePosition(a).Compare(p.queuePosition(b)) })
@@ -65,8 +66,8 @@ func (p *pass) canHavePods(m *modelState, earlier []*modelState) bool {
 	return m.HasScaledToZero && len(m.replicas) == 0 && !slices.ContainsFunc(earlier, isSubmitting)
 }
 
-// mustStepAside reports whether a model that cannot start soon keeps Kueue from evaluating another model, which might start. The blocking
-// model then submits new Pods, which puts it at the end of Kueue's queue.
+// mustStepAside reports whether m cannot start soon and is keeping Kueue from evaluating another model, which might
+// start. If so, m submits new Pods, which puts it at the end of Kueue's queue.
 func (p *pass) mustStepAside(m *modelState) bool {
 	isHopeless := m.kueue.verdict == kueuequota.Rejected || m.next.Swap.Cause == flavorLacksNodes
 	isAvailable := func(c candidate) bool { return c.availability == available }
@@ -129,7 +130,8 @@ func (p *pass) canWithdraw(w *kueuequota.Workload, waiting *modelState) bool {
 	return !m.isHolder() || m.isTooLarge || m.withholdsFor(waiting) && slices.ContainsFunc(w.Pods, m.isAdditional)
 }
 
-// awaitsWithdrawals reports whether the victims of a model must keep running, because the manager has yet to delete competing Pods.
+// awaitsWithdrawals reports whether the models that are to yield their GPUs to m must keep running, because the manager
+// has yet to delete Pods that compete with m.
 func (p *pass) awaitsWithdrawals(m *modelState) bool {
 	hasPods := func(other *modelState) bool { return len(other.replicas) > 0 && p.mustWithdrawFor(other, m) }
 	return slices.ContainsFunc(p.models, hasPods) || m.kueue != nil && slices.ContainsFunc(p.workloadsBeside(m), (*kueuequota.Workload).IsWaiting)

@@ -36,9 +36,9 @@ func (p *pass) swapIn() {
 	}
 }
 
-// wouldTakeEarlierClaim reports whether a model must stay at zero because its additional replicas could take the
-// capacity that an earlier model has claimed. This concerns only earlier models for which those replicas are not
-// withheld.
+// wouldTakeEarlierClaim reports whether m must stay at zero to protect the capacity that an earlier model has claimed.
+// That is the case if m's additional replicas (all except the first) could take that capacity. It considers only the
+// earlier models for which m does not withhold those replicas.
 func (p *pass) wouldTakeEarlierClaim(m *modelState) bool {
 	upToIt := p.claimants[:slices.Index(p.claimants, m)+1]
 	isAtRisk := func(other *modelState) bool {
@@ -48,8 +48,8 @@ func (p *pass) wouldTakeEarlierClaim(m *modelState) bool {
 		!p.expected(m, nil).HasRoom(append(firstReplicas(upToIt), slices.Concat(m.Additional...)...))
 }
 
-// couldDisplace reports whether the scheduler could put one of a model's Pods on a node that some other models need. That
-// includes the nodes that are being emptied, because they can be free by the time the Pod is created.
+// couldDisplace reports whether the scheduler could put one of m's Pods on a node that the models in others need. It
+// also considers the nodes that are being emptied, because they can be free by the time the Pod is created.
 func (p *pass) couldDisplace(m *modelState, others []*modelState) bool {
 	var claims []*corev1.Pod
 	for _, other := range others {

@@ -48,7 +48,8 @@ func (p *pass) pause(v, waiting *modelState) {
 	case v.Swap.Phase != swapstate.Asked:
 	case v.isPausedFor(waiting):
 		next.Pause = v.Swap.Pause
-		// The first time is kept, because clients that give up and retry would otherwise extend the pause indefinitely.
+		// BufferedSince keeps its first value, because clients that give up and retry would otherwise extend the pause
+		// indefinitely.
 		if v.Use != demand.Released && next.Pause.BufferedSince.IsZero() {
 			next.Pause.BufferedSince = cmp.Or(v.Since, p.now)
 		}

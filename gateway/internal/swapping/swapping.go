@@ -31,7 +31,7 @@ import (
 // decision.
 const managerTimeout = 15 * time.Second
 
-// Decision is the outcome of a pass for one model, which the caller stores in the model's HTTPRoute.
+// Decision is the outcome of one model swapping pass for one model. The caller stores it in the model's HTTPRoute.
 type Decision struct {
 	Swap swapstate.State
 	// IsAtZero tells the manager to scale the model to zero.
@@ -99,8 +99,8 @@ func (p *pass) cancelIgnoredSwapOut(m *modelState) {
 	}
 }
 
-// decideOutsideQueue decides for a model that does not need capacity. It resumes a paused model, so a model stays paused only
-// if a waiting model pauses it again later in the same pass.
+// decideOutsideQueue makes the swapping decision for a model that does not need capacity. If the model is paused, it is
+// resumed. A model therefore stays paused only if a waiting model pauses it again later in the same pass.
 func (p *pass) decideOutsideQueue(m *modelState) {
 	waitsWithPods := !m.next.Swap.Submitted.IsZero() && p.cluster != nil && !m.hasReplica()
 	switch phase := m.next.Swap.Phase; {

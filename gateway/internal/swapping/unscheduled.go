@@ -75,9 +75,10 @@ type schedulingUnit struct {
 	isAdditional bool
 }
 
-// unscheduled returns the wanted Pods that are Pending or missing, grouped by schedulingUnit. Urgent units are never
-// withheld for another model, whereas additional units can be. Where the wanted list lags behind the Pods, the Pods
-// take precedence: a unit with a Pod on a node is urgent, and so is a Pending Pod that is not listed.
+// unscheduled returns the wanted Pods that are Pending or missing, grouped by schedulingUnit. The Pods in the urgent
+// result are never withheld for another model, whereas the Pods in the additional result can be. If the wanted list
+// lags behind the existing Pods, the Pods take precedence. A schedulingUnit with a Pod on a node is therefore urgent,
+// and so is a Pending Pod that is not in the list.
 func (m modelServing) unscheduled(wanted []wantedReplicas, pods []*corev1.Pod) (urgent, additional [][]*corev1.Pod) {
 	unlisted := make(map[children.PodID]*corev1.Pod, len(pods))
 	for _, pod := range pods {
@@ -143,8 +144,9 @@ func (m modelServing) idOf(pod *corev1.Pod) (id children.PodID, ok bool) {
 	return id, ok
 }
 
-// newPod builds a missing Pod from the spec. If the Pod will get an earlier revision, the spec might not have its role or workers
-// any more. The first role and the entry Pod then serve as an estimate.
+// newPod builds a missing Pod from the spec. If the Pod will get an earlier revision, the spec might no longer have the
+// Pod's role, or workers in that role. The spec's first role then serves as an estimate for a missing role, and the
+// entry Pod for a worker.
 func (m modelServing) newPod(id children.PodID) *corev1.Pod {
 	role, exists := m.template.Role(id.Role)
 	if !exists && len(m.template.Roles) > 0 {

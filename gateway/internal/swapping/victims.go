@@ -65,8 +65,9 @@ func (p *pass) candidatesFor(m *modelState) []candidate {
 
 func byAvailability(a, b candidate) int { return cmp.Compare(a.availability, b.availability) }
 
-// cheapestVictims runs the greedy selection in two orders, and returns the result that frees fewer GPUs. Preference alone would
-// swap out an idle model with eight GPUs for a model that needs one, although a small model is idle too.
+// cheapestVictims runs greedyVictims on the candidates in order of preference and in order of size, and returns the
+// result that frees fewer GPUs. The order of preference alone would swap out an idle model with eight GPUs for a model
+// that needs one, although a small model is idle too.
 func cheapestVictims(cluster *capacity.Cluster, pods []*corev1.Pod, candidates []candidate) (_ []candidate, fits bool) {
 	preferred, fits := greedyVictims(cluster.NewFit(pods), candidates)
 	bySize := func(a, b candidate) int {

@@ -39,8 +39,8 @@ import (
 //   - Unneeded: the model's requests have ended before it was scheduled, so it stays at zero.
 //   - Yielded: the model is still scaling to zero after a swap, and joins the queue afterward.
 
-// claimOrWait decides for a queued model that has not claimed capacity yet: it claims free capacity, starts a swap,
-// waits, or is left to the scheduler.
+// claimOrWait makes the swapping decision for a queued model that has not claimed capacity yet. The model either claims
+// free capacity, starts a swap, waits, or is left to the scheduler.
 func (p *pass) claimOrWait(m *modelState) {
 	competitors, cause := p.competitorsOf(m), p.kueueObstacle(m)
 	fits := cause.Text == "" && p.willFit(m, competitors, nil)
@@ -91,7 +91,8 @@ func (p *pass) swapOrExplain(m *modelState, competitors []competitor) swapstate.
 		}
 		return swapstate.Cause{Text: swappingOut}
 	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(competitors), victims):
-		// Gangway cannot withhold these Pods, so the victims would be paused and then lose their GPUs for nothing.
+		// Gangway cannot hold back the Pending Pods of other workloads, so the models to swap out would be paused and
+		// then lose their GPUs for nothing.
 		note = "; the GPUs are not reserved for it, because Pending Pods of another workload would take them"
 		p.reserve(m, victims, false)
 	case worst != protected:
@@ -105,8 +106,8 @@ func (p *pass) swapOrExplain(m *modelState, competitors []competitor) swapstate.
 	return cause
 }
 
-// tooLargeForQuota is the only cause of waiting for a model that would not fit even with the pool to itself. Such a
-// model normally has Pending Pods instead of waiting, and the scheduler explains the problem.
+// tooLargeForQuota is the only reason why a model waits if it would not fit even with all of its pool's capacity. Such
+// a model normally has Pending Pods instead of waiting, and the scheduler explains the problem.
 var tooLargeForQuota = swapstate.Cause{Text: "it would not fit even if the other models scaled to zero, and its Pods would use quota that another model needs"}
 
 // availability says how soon a running model can be swapped out for a particular waiting model. Lower values are preferred.
@@ -115,7 +116,8 @@ type availability int
 const (
 	// available models can be swapped out now, because they are idle or have failed to start.
 	available availability = iota
-	// intermittent models are busy, but were recently idle. It is worth pausing other victims until they are idle again.
+	// intermittent models are busy, but were recently idle. It is worth pausing the other victims until the
+	// intermittent models are idle again.
 	intermittent
 	// unavailable models may become available later.
 	unavailable
@@ -206,8 +208,8 @@ func (p *pass) availabilityFor(waiting, holder *modelState) availability {
 	return available
 }
 
-// describeObstacle returns the cause of waiting for the most severe obstacle among the victims. The message names only
-// victims in the waiting model's namespace.
+// describeObstacle returns why a model is waiting, based on the most severe obstacle to swapping out its victims. The
+// message names only victims in the waiting model's namespace.
 func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) swapstate.Cause {
 	for _, o := range obstacles {
 		holders := slices.DeleteFunc(slices.Clone(victims), func(h *modelState) bool { return !o.applies(p, waiting, h) })
@@ -227,7 +229,8 @@ func (p *pass) describeObstacle(waiting *modelState, victims []*modelState) swap
 		text := "the GPUs that it needs are in use by " + o.holder + ": " + strings.Join(names, ", ")
 		return swapstate.Cause{Text: strings.TrimSuffix(text, ": "), IsLasting: o.isLasting}
 	}
-	// All victims are available, so a reservation has just ended before the swap could be completed.
+	// All models that would have to be swapped out are available. That means that a reservation has just ended before
+	// the swap could be completed.
 	return swapstate.Cause{Text: "other models have resumed serving, because their requests were buffered for too long"}
 }
 

@@ -10,14 +10,15 @@ import (
 )
 
 // withholdsFor reports whether m withholds its additional replicas (all except the first) so that a waiting model's
-// first replica can start. That requires the same pool, and a priority that is not higher than the waiting model's.
+// first replica can start. Both models must be in the same pool, and m's priority must not be higher than the waiting
+// model's.
 func (m *modelState) withholdsFor(waiting *modelState) bool {
 	return m != waiting && m.Pool == waiting.Pool && m.Priority <= waiting.Priority
 }
 
-// withhold keeps Pending Pods from taking the capacity that a model's first replica is about to get. That applies from the moment
-// its victims are swapped out until it is scheduled, and while a rollout or a recovery replaces its only replica. Nothing is
-// withheld for a model that is merely waiting.
+// withhold keeps Pending Pods from taking the capacity that a model's first replica is about to get. This protection
+// starts when other models are swapped out for the model, and ends when the replica is scheduled. It also applies while
+// a rollout or a recovery replaces the model's only replica. Nothing is withheld for a model that is merely waiting.
 func (p *pass) withhold() {
 	for _, m := range p.models {
 		expectsCapacity := m.victims != nil || slices.Contains(p.claimants, m) || p.awaitsOwnCapacity(m)
@@ -30,8 +31,8 @@ func (p *pass) withhold() {
 	}
 }
 
-// couldStartWithoutClaim reports whether a queued model is left to the scheduler, and fits within its quota next to the
-// models that have claimed capacity.
+// couldStartWithoutClaim reports whether a queued model is left to the scheduler (see leaveToScheduler), and would fit
+// within its quota together with the models that have claimed capacity.
 func (p *pass) couldStartWithoutClaim(m *modelState) bool {
 	return m.isQueued && m.next.Swap.Phase == swapstate.Activated && p.expected(m, nil).WithinLimits(p.withClaims(m, nil))
 }
@@ -52,8 +53,8 @@ func (p *pass) awaitsOwnCapacity(m *modelState) bool {
 	return isReplaced && m.isHolder() && !m.hasReplica() && !m.hasFailed() && p.willFit(m, nil, nil)
 }
 
-// freeQuotaOfTooLargeModels scales the models that are too large to zero if they use quota that m needs. Their Pods are never
-// scheduled, but a quota still counts them.
+// freeQuotaOfTooLargeModels scales other models to zero if they are too large to be scheduled and use quota that m
+// needs. Their Pods are never scheduled, but a quota still counts them.
 func (p *pass) freeQuotaOfTooLargeModels(m *modelState) {
 	tooLarge := slices.DeleteFunc(slices.Clone(p.models), func(other *modelState) bool {
 		return !other.isTooLarge || other.next.Swap.Phase != swapstate.Activated || !other.withholdsFor(m)
@@ -82,7 +83,8 @@ func (p *pass) withholdAdditionalReplicas(m *modelState) {
 	nodes, exceedsLimit := expected.NodesFor(m.FirstReplica), !expected.WithinLimits(wanted)
 	contested := expected.OnNodes(nodes.Has)
 	for _, other := range others {
-		// A replica that fails to start could otherwise take the freed GPUs for its move or its replacement.
+		// A model with MayMove has a replica that fails to start. Unless the model's replicas are withheld, that
+		// replica could take the freed GPUs for its move to another node, or for its replacement.
 		other.withholds = other.withholds || other.MayMove || exceedsLimit || contested.NodesFor(slices.Concat(other.Additional...)).Len() > 0
 	}
 }

@@ -122,7 +122,8 @@ func (s *sample) add(metric string, m *dto.Metric) {
 	}
 }
 
-// addCheck records a health check unless it has passed. If result is empty, it is taken from the metric's labels.
+// addCheck records a health check, unless the check has passed. If the result argument is empty, the result is taken
+// from the metric's labels.
 func (s *sample) addCheck(m *dto.Metric, result string) {
 	labels := map[string]string{}
 	for _, l := range m.GetLabel() {

@@ -26,7 +26,8 @@ import (
 
 const (
 	// Load waits up to loadWait for new plugins, because a route rejects requests while its plugin is pending. The
-	// first Load can wait for firstLoadWait, because at startup the proxy Pods still have their previous configuration.
+	// first Load can afford to wait longer, up to firstLoadWait, because the proxy Pods still have their previous
+	// configuration while the control plane starts.
 	loadWait, firstLoadWait = 500 * time.Millisecond, 15 * time.Second
 
 	firstRetry, maxRetry = time.Second, time.Minute
@@ -71,7 +72,7 @@ type Loader struct {
 	changed   func()
 	transport func(Request) http.RoundTripper
 	cluster   atomic.Pointer[[]netip.Prefix]
-	// fetches and checks limit the concurrent downloads and validations, because both use a lot of memory.
+	// The fetches and checks fields limit the concurrent downloads and validations, because both use a lot of memory.
 	fetches, checks *jobLimiter
 	// progress notifies a Load call that is waiting for results.
 	progress signal

@@ -10,8 +10,8 @@ const (
 	// reserve is the additional number of bytes for plugins that do not fit into sharedBudget, so that one namespace
 	// cannot lock out all others.
 	reserve = 64 << 20
-	// namespaceShare limits who can use the reserve: a namespace can do so only while all of its modules together stay
-	// within this size.
+	// namespaceShare limits who can use the memory reserve. A namespace can use it only while the total size of its
+	// modules stays within namespaceShare.
 	namespaceShare = maxModuleSize
 )
 

@@ -41,8 +41,8 @@ func settingsOf(p *gangwayv1alpha1.WasmPlugin) settings.Plugin {
 	}
 }
 
-// load makes one attempt to read and validate a plugin's module. module is nil unless the module is already available
-// from an earlier version of the plugin.
+// load makes one attempt to read and validate a plugin's module. The module argument is nil unless the module is
+// already available from an earlier version of the plugin.
 func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.Plugin {
 	s := settingsOf(r.WasmPlugin)
 	reject := func(reason gatewayv1.PolicyConditionReason, format string, args ...any) *policies.Plugin {

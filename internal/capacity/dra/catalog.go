@@ -158,9 +158,9 @@ func (c *Catalog) Select(className string, selectors []resourcev1.DeviceSelector
 	return result.devices, result.err
 }
 
-// SelectorFailure returns the error of a selector that fails on a device, in the case that Select ignores because other
-// devices match. If the scheduler evaluates the selector on the failing device, it abandons the Pod's scheduling
-// attempt on all nodes.
+// SelectorFailure returns the error of a selector that cannot be evaluated on some device. Select ignores such an error
+// if other devices match. However, if the scheduler evaluates the selector on the failing device, it abandons the Pod's
+// scheduling attempt on all nodes.
 func (c *Catalog) SelectorFailure(className string, selectors []resourcev1.DeviceSelector) error {
 	return c.evaluate(className, selectors).failure
 }

@@ -79,7 +79,8 @@ func consumedBy(held []*Device) map[counter]int64 {
 	return used
 }
 
-// timesLeft returns how many times needs fits into the unused part of the shared counters, up to limit.
+// timesLeft returns how many times the amounts in the needs argument fit into the unused part of the shared counters.
+// The result is at most limit.
 func (c *Catalog) timesLeft(needs, used map[counter]int64, limit int64) int64 {
 	for name, amount := range needs {
 		if amount > 0 {

@@ -36,7 +36,7 @@ func DriverFor(name corev1.ResourceName) string {
 	switch {
 	case strings.HasPrefix(string(name), resourcev1.ResourceDeviceClassPrefix) || !IsGPUResource(name):
 		return ""
-	case domain == "volcano.sh": // Volcano's device plugin shares NVIDIA GPUs.
+	case domain == "volcano.sh": // Volcano's device plugin divides NVIDIA GPUs among Pods.
 		return Driver
 	case IsGPUClass(domain):
 		return domain

@@ -62,8 +62,8 @@ func isMoving(record workloadv1alpha1.FailedStartsStatus) bool {
 	return record.State == workloadv1alpha1.ReasonMoving
 }
 
-// newMove finds the replica that the planned status begins to move, and returns its FailedStarts record from the status
-// before. It returns nil if no move begins.
+// newMove finds the replica that the planned status begins to move. It returns that replica's FailedStarts record in
+// the earlier status, before. It returns nil if no move begins.
 func newMove(before, planned *workloadv1alpha1.ModelServingStatus) *workloadv1alpha1.FailedStartsStatus {
 	for i := range before.FailedStarts {
 		old := &before.FailedStarts[i]

@@ -41,21 +41,21 @@ type Gate struct {
 	readAt               time.Time
 	isReading, hasFailed bool
 	// missesPods is true if, since the last read began, the manager has planned Pods that compete for capacity. The
-	// cached view does not include those Pods, so it cannot confirm a move. It can still show that a replica has no
-	// capacity, so that replica does not have to wait for the moves of all other models.
+	// cached view does not include those Pods, so it cannot confirm a move. It can still show that there is no capacity
+	// for a replica. Such a replica therefore does not have to wait for the moves of all other models.
 	missesPods bool
 	// isOutdated is true if the last view showed free capacity, but is too stale to confirm a move. The next read then
 	// happens early.
 	isOutdated bool
-	// rechecks counts the reads since a replica last began to need capacity or found capacity. It lengthens the pause
-	// between reads.
+	// rechecks counts the reads of the cluster since a replica last began to need capacity or found capacity. A higher
+	// count lengthens the pause between reads.
 	rechecks   int
 	activeMove *confirmedMove
 }
 
-// Confirm records in nodes which failing replicas have capacity to move, like the package-level Confirm, but postpones
-// the result while the Gate has no usable view. Call Planned with the status that the planner computes from the
-// snapshot, and call Release at the end of the reconcile.
+// Confirm records in the nodes argument which failing replicas have capacity to move, as the package-level Confirm
+// does. However, it postpones the result while the Gate has no usable view of the cluster's capacity. Call Planned with
+// the status that the planner computes from the snapshot, and call Release at the end of the reconcile.
 func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) {
 	all := candidates(ms, pods, nodes)
 	if len(all) == 0 {
@@ -77,8 +77,8 @@ func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, p
 	confirm(nodes, fitting)
 }
 
-// currentView returns a recent view of the cluster, or else how long to wait before trying again, and starts a
-// background read if a read is due. It returns nil and 0 after a failed read.
+// currentView returns a recent view of the cluster, or else how long to wait before trying again. It also starts a
+// background read of the cluster if one is due. After a failed read, it returns nil and 0.
 func (g *Gate) currentView(ctx context.Context, isNew bool) (*capacity.View, time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -123,7 +123,7 @@ func (g *Gate) read(ctx context.Context) {
 		return
 	}
 	g.view = &view
-	// An expired view would otherwise stay in memory until another replica fails.
+	// Drop the view when it expires. It would otherwise stay in memory until another replica fails.
 	time.AfterFunc(recheckInterval, func() {
 		g.mu.Lock()
 		defer g.mu.Unlock()
@@ -133,7 +133,8 @@ func (g *Gate) read(ctx context.Context) {
 	})
 }
 
-// tryReserve gives a model exclusive use of a view for one move, and reports whether it succeeded.
+// tryReserve gives a model exclusive use of a view of the cluster's capacity for one move, and reports whether it
+// succeeded.
 func (g *Gate) tryReserve(view *capacity.View, model types.NamespacedName) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -167,7 +168,8 @@ func (g *Gate) Planned(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, pl
 	}
 }
 
-// Release lets other models use the current view if ms has not begun the move that the view confirmed.
+// Release lets other models use the current view of the cluster's capacity, if that view has confirmed a move for ms
+// and the move has not begun.
 func (g *Gate) Release(ms *workloadv1alpha1.ModelServing) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -135,8 +135,8 @@ func environmentOf(c *corev1.Container) *environment {
 	return env
 }
 
-// lookUp returns a variable's value. It returns a non-empty fallback if the variable is certain to be unset or empty,
-// and Unreadable if the value is unknown or maxExpansion is exceeded.
+// lookUp returns a variable's value. If the variable is certain to be unset or empty, it returns the fallback argument,
+// provided that the argument is not empty. It returns Unreadable if the value is unknown or maxExpansion is exceeded.
 func (env *environment) lookUp(name, fallback string) string {
 	value, isSet := env.values[name]
 	env.expanded += len(value)

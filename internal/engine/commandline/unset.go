@@ -35,8 +35,8 @@ func References(text string) (names []string) {
 }
 
 // Unset returns the variables that a container refers to, but that nothing is known to set. The kubelet leaves such
-// references unexpanded. Variables from the image are visible only to a shell, and neither the image nor a ConfigMap is
-// assumed to set LeaderWorkerSet variables.
+// references unexpanded. Variables from the image are visible only to a shell. Unset assumes that neither the image nor
+// a ConfigMap sets LeaderWorkerSet variables.
 func Unset(c *corev1.Container) (names []string) {
 	isKnown, words := map[string]bool{}, slices.Concat(c.Command, c.Args)
 	add := func(name string) {

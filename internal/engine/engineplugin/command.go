@@ -28,10 +28,10 @@ func (s *Server) settings() (settings []engine.Setting) {
 	return append(settings, s.Settings()...)
 }
 
-// missingFlags returns the flags that the user has not written, as command-line words. added are the flags that the
-// plugin can add, and withheld are the required flags that it cannot. The plugin adds flags only if the container runs
-// the engine without a script. It also does not add a flag that a --config file may set, because the command line would
-// override the file.
+// missingFlags returns the flags that the user has not written, as command-line words. The first result holds the flags
+// that the plugin can add, and the second holds the required flags that it cannot add. The plugin adds flags only if
+// the container runs the engine without a script. It also does not add a flag that a --config file may set, because the
+// command line would override the file.
 func (s *Server) missingFlags() (added, withheld []string) {
 	for _, f := range s.settings() {
 		canAdd := s.IsDirect() && (!s.HasConfigFile() || f.Need == engine.PerReplica)
@@ -46,8 +46,8 @@ func (s *Server) missingFlags() (added, withheld []string) {
 	return added, withheld
 }
 
-// Withheld returns the arguments that the engine needs, but that are not visible on its command line and that the
-// plugin cannot add.
+// Withheld returns the arguments that the engine needs but that the plugin cannot add. It omits arguments that are
+// already visible on the command line.
 func (s *Server) Withheld() []string {
 	if s.IsWorker && s.HasOwnCluster {
 		return nil // A Ray worker does not run the engine's command.

@@ -27,7 +27,7 @@ type Source struct {
 	WeightsModel string       `json:"weightsModel,omitempty"`
 	Route        engine.Route `json:"route,omitzero"`
 
-	// isStable omits the defaults that were added after Gangway 0.7.0; see ExpandStable.
+	// isStable is true if the defaults that were added after Gangway 0.7.0 are to be omitted; see ExpandStable.
 	isStable bool
 }
 

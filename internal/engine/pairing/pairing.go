@@ -45,9 +45,9 @@ type pairResult struct {
 	evidence [2]string
 }
 
-// New returns the Rule for the revisions with the given hashes. get loads a revision, and returns nil if it no longer
-// exists. get is called only to compare servers of different revisions. It is called for other revisions only if those
-// two revisions do not prove the servers compatible, such as after the weights have changed.
+// New returns the Rule for the revisions with the given hashes. The get function loads a revision, and returns nil if
+// it no longer exists. The Rule calls get only to compare servers of different revisions. It loads further revisions
+// only if the servers' own two revisions do not prove them compatible, such as after the weights have changed.
 func New(hashes []string, get func(hash string) *Revision) *Rule {
 	return &Rule{hashes: slices.Sorted(slices.Values(hashes)), get: get, verdicts: map[[2]Origin]pairResult{}}
 }
@@ -107,8 +107,9 @@ func (r *Rule) describes(hash string, o Origin) bool {
 	return hasRole && (hash == o.Revision || roleHash == o.RoleHash)
 }
 
-// keepsCache reports whether a role's weights and KV cache transport may be the same in the revisions own and other. If
-// other has no role with that name, the role at the same index is compared.
+// keepsCache reports whether a role's weights and KV cache transport may be the same in two revisions, which the own
+// and other arguments identify. If the other revision has no role with that name, its role at the same index is
+// compared.
 func (r *Rule) keepsCache(role, own, other string) bool {
 	before, after := r.get(own).Model, r.get(other).Model
 	hasName := func(candidate workloadv1alpha1.Role) bool { return candidate.Name == role }

@@ -45,7 +45,8 @@ func MostReplicas(workloads []Workload, role string) (most int) {
 	return most
 }
 
-// ReservedLabels are the Pod labels with which Gangway submits Pods, or which would make Kueue group them differently.
+// ReservedLabels lists the Pod labels that Gangway uses to submit Pods to Kueue, and the labels that would make Kueue
+// group the Pods differently.
 var ReservedLabels = []string{LabelQueue, LabelPriorityClass, LabelGroup, kueuepod.LabelManaged, prebuiltWorkload}
 
 // ReservedAnnotations are the Pod annotations with which Gangway submits Pods, or which would make Kueue group them

@@ -89,7 +89,8 @@ var fixes = []struct {
 		regexp.MustCompile(`waiting for all admitted workloads to be in PodsReady condition`),
 		"wait until the admitted workloads are Ready, or turn off waitForPodsReady.blockAdmission in Kueue's configuration",
 	},
-	// If any flavor lacks only unused quota, waiting is enough, so problems with the other flavors get no advice.
+	// If the Workload only has to wait for quota to become free in some flavor, waiting is enough. The empty advice
+	// suppresses any advice about the other flavors' problems.
 	{regexp.MustCompile(`insufficient unused quota`), ""},
 	{
 		regexp.MustCompile(`maximum capacity`),
@@ -140,8 +141,9 @@ func EvictionAdvice(pod *corev1.Pod) string {
 	return Advice(kueuepod.Eviction(pod))
 }
 
-// RiskAdvice returns the fix for a model's QuotaAtRisk condition. It has to read the message, because ReasonNewQuotaNeeded covers
-// several risks, and a plan that is blocked keeps the stored condition instead of computing it again.
+// RiskAdvice returns the fix for a model's QuotaAtRisk condition. It has to read the condition's message for two
+// reasons. ReasonNewQuotaNeeded covers several risks, and a blocked plan keeps the stored condition instead of
+// computing it again.
 func RiskAdvice(c *metav1.Condition, model string) string {
 	var all []string
 	switch {

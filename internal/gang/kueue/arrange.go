@@ -122,8 +122,8 @@ func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	return requeued, renewed
 }
 
-// readReplicas reads each replica's current Workload, and marks the required replicas. These include one replica of each role that
-// the group needs in order to serve. Otherwise, the group could hold quota that it cannot use.
+// readReplicas reads each replica's current Workload, and marks the required replicas. For each role that the group
+// needs in order to serve, at least one replica is marked. Otherwise, the group could hold quota that it cannot use.
 func readReplicas(described []gang.Replica) []*replica {
 	replicas, hasRequired := make([]*replica, len(described)), map[string]bool{}
 	for i := range described {
@@ -296,8 +296,8 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 		workloads.count(r)
 	}
 	workloads.closeAbandoned()
-	// Kueue creates the Workload as soon as it sees as many Pods as their annotationTotal, so no Pod joins until that
-	// total is known.
+	// Kueue creates the Workload as soon as the number of Pods that it sees reaches the total in their annotationTotal
+	// annotation. So no Pod joins until that total is known.
 	isReady := !main.isClosed && main.leaving.total() == 0 && maps.Equal(main.staying, required)
 	for _, r := range replicas {
 		r.waits = r.assigned == nil || !isReady
@@ -305,8 +305,8 @@ func (a arranger) queueTogether(group string, replicas []*replica, workloads wor
 	main.expected = required.total()
 }
 
-// isSubmitted reports whether the main Workload's Pods all exist, according to their annotationTotal, and
-// new Pods would have the same shapes.
+// isSubmitted reports whether two conditions hold for the main Workload: all the Pods that annotationTotal announces
+// exist, and new Pods would have the same shapes as the existing ones.
 func (a arranger) isSubmitted(group string, replicas []*replica) bool {
 	var members []*corev1.Pod
 	for _, r := range replicas {

@@ -108,9 +108,9 @@ func (d *ForDeployment) WhyGated(pod *corev1.Pod, now time.Time) (why *gang.Refu
 	return Explain(d.withReason(d.Workloads[pod.UID]), []*corev1.Pod{&marked}, now)
 }
 
-// withReason returns a Workload whose status explains why w is waiting. That is w itself, unless Kueue has not
-// evaluated w and has rejected another of the Deployment's Workloads in the same queue. Kueue skips Workloads that are
-// equivalent to a Workload that does not fit, so only the rejected Workload has a reason.
+// withReason returns a Workload whose status explains why w is waiting. That is usually w itself. But if Kueue has not
+// evaluated w, and has rejected another of the Deployment's Workloads in the same queue, it is that other Workload.
+// Kueue skips Workloads that are equivalent to one that does not fit, so only the rejected Workload has a reason.
 func (d *ForDeployment) withReason(w *Workload) *Workload {
 	if w == nil || w.isEvaluated() {
 		return w

@@ -64,7 +64,7 @@ func Explain(w *Workload, pods []*corev1.Pod, now time.Time) (why *gang.Refusal,
 			"Workload %q is waiting in Kueue's queue %q: %s", w.Name, queue, strings.Join(causes(w), "; "))}, time.Time{}
 	}
 	gated := slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return !API.AwaitsQuota(pod) || pod.DeletionTimestamp != nil })
-	total, _ := strconv.Atoi(pods[0].Annotations[annotationTotal]) // A Pod outside a group has no total.
+	total, _ := strconv.Atoi(pods[0].Annotations[annotationTotal]) // A Pod outside a Pod group lacks this annotation.
 	if len(gated) == 0 || w == nil && len(pods) < total {
 		return nil, time.Time{}
 	}
@@ -158,8 +158,9 @@ func causes(w *Workload) (all []string) {
 	return all
 }
 
-// Timeouts describes the evictions of a Workload by waitForPodsReady, or returns "" if the current version had none. They matter even
-// after the Workload is admitted again, because the model will probably be evicted before it has loaded.
+// Timeouts describes the evictions of a Workload by waitForPodsReady, or returns "" if the current version had none.
+// These evictions matter even after the Workload is admitted again, because the model will probably be evicted again
+// before it has loaded.
 func Timeouts(w *Workload) string {
 	count := 0
 	for _, e := range w.Status.SchedulingStats.Evictions {

@@ -37,8 +37,9 @@ type Scheduler struct {
 // IsServed reports whether the cluster serves Kueue's Workload API.
 func (s Scheduler) IsServed() bool { return s.Served }
 
-// FormsGangs implements gang.Scheduler. It does not depend on Served, so that Pods wait for a missing Kueue instead of running
-// outside their quota. Volcano has its own queues, and its gangs would reserve capacity for Pods that Kueue has not admitted.
+// FormsGangs implements gang.Scheduler. It ignores the Served field, so that Pods wait if Kueue is missing instead of
+// running outside their quota. It returns false for Volcano, which has its own queues, and whose gangs would reserve
+// capacity for Pods that Kueue has not admitted.
 func (s Scheduler) FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool {
 	return s.Enabled && QueueOf(ms) != "" && schedulerName != podmeta.SchedulerVolcano
 }

@@ -64,8 +64,9 @@ func (w *occupancy) addVersion(role, version string) {
 	}
 }
 
-// versionRecord returns the value that annotationVersions should have. A Workload that an earlier release adopted gets the annotation
-// only when it needs one. Its past timeouts then count against its current versions, so that an upgrade does not end a backoff.
+// versionRecord returns the value that annotationVersions should have. A Workload that an earlier release adopted gets
+// the annotation only when it needs one. Its past waitForPodsReady timeouts then count against its current role
+// templates, so that an upgrade does not end a backoff.
 func (w *occupancy) versionRecord() string {
 	recorded, hasTimeouts := w.observed.Annotations[annotationVersions], w.observed.hasTimeoutsToInherit()
 	current := cmp.Or(strings.Join(w.versions, ","), recorded)
@@ -85,8 +86,9 @@ func (w *occupancy) hasInheritedBackoff() bool {
 	return w.observed != nil && w.observed.isHeldBackByTimeout() && w.versionRecord() == inheritedTimeouts
 }
 
-// returnToHeldWorkloads assigns each replica back to its own Workload if Kueue holds that Workload back, and returns
-// the other replicas. Otherwise, another replica could take the vacant slots and be held back instead.
+// returnToHeldWorkloads assigns each replica back to its own Workload if Kueue is holding that Workload back, and
+// returns the other replicas. Without this step, another replica could take the Workload's vacant slots and be held
+// back instead.
 func (a arranger) returnToHeldWorkloads(group string, unplaced []*replica, workloads workloads) (others []*replica) {
 	for _, r := range unplaced {
 		own := podmeta.ReplicaWorkload(group, r.ID)
@@ -106,11 +108,11 @@ func (all workloads) holdsBack(r *replica) bool {
 	return w != nil && w.isHeldBack() && !all[w.Name].isClosed
 }
 
-// closeInheritedBackoffs marks for replacement the Workloads that Kueue holds back because an earlier version of the
-// model timed out, along with their gated Pods.
+// closeInheritedBackoffs finds the Workloads that Kueue holds back because an earlier version of the model timed out.
+// It marks them and their gated Pods for replacement.
 //
 // A replica that waits for such a Workload to be admitted also counts as a new version. With maxUnavailable 0, the
-// rollout does not replace any replica before its surge replica is Ready, and the surge replica is optional, so it is
+// rollout does not replace any replica before its surge replica is Ready. But the surge replica is optional, so it is
 // not queued until the required replicas have quota.
 func (all workloads) closeInheritedBackoffs(replicas []*replica) {
 	isBehind := func(r *replica) bool { return r.waits && r.Template != nil && r.current == nil }

@@ -79,7 +79,8 @@ func StopsFirst(d *appsv1.Deployment) bool {
 	if rolling == nil {
 		return true
 	}
-	// The API server has validated both values. Kubernetes raises maxUnavailable to 1 if both round to 0.
+	// The errors can be ignored, because the API server has validated maxSurge and maxUnavailable. Kubernetes raises
+	// maxUnavailable to 1 if both round to 0.
 	replicas := int(ptr.Deref(d.Spec.Replicas, 1))
 	surge, _ := intstr.GetScaledValueFromIntOrPercent(rolling.MaxSurge, replicas, true)
 	unavailable, _ := intstr.GetScaledValueFromIntOrPercent(rolling.MaxUnavailable, replicas, false)

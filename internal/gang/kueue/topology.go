@@ -28,7 +28,8 @@ func UnusedNodes(w *Workload, pods iter.Seq[*corev1.Pod]) string {
 		return ""
 	}
 	for pod := range pods {
-		// Unlike the number of Pods, this total does not drop during a recovery.
+		// Use the total in the annotation, because unlike the number of existing Pods, it does not drop during a
+		// recovery.
 		total, err := strconv.Atoi(pod.Annotations[annotationTotal])
 		if unused := w.counts().total() - total; API.GangOf(pod) == w.Name && err == nil && unused > 0 {
 			return fmt.Sprintf("Workload %q keeps quota and nodes for %s, because Kueue's topology-aware scheduling cannot release part of a Workload; "+

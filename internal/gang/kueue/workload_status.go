@@ -17,8 +17,8 @@ type WorkloadStatus struct {
 	details StatusDetails
 }
 
-// StatusDetails holds additional fields of a Workload's status. WorkloadStatus is reachable from Gangway's released Go
-// API, so a release would freeze these types if they were exported fields of WorkloadStatus.
+// StatusDetails holds additional fields of a Workload's status. They are not exported fields of WorkloadStatus, because
+// that type is reachable from Gangway's public Go API, and a release would then freeze their types.
 type StatusDetails struct {
 	RequeueState RequeueState `json:"requeueState,omitzero"`
 	Admission    Admission    `json:"admission,omitzero"`

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// workloads maps the name of each Workload that a ServingGroup has or will have to its occupancy.
+// workloads holds the occupancy of each Workload that a ServingGroup has or will have, by the Workload's name.
 type workloads map[string]*occupancy
 
 // occupancy records which Pods use the slots of one Workload. Each PodSet has as many slots as its count.
@@ -89,9 +89,9 @@ func (all workloads) closeAbandoned() {
 	}
 }
 
-// hasUnfinishedEviction reports whether an evicted Workload still has its quota but no Pods. Kueue releases that quota only when it
-// processes one of the Workload's Pods, so the preempting job waits for as long as Gangway does not create any. A deactivated Workload
-// does not count, because its successor would be active.
+// hasUnfinishedEviction reports whether an evicted Workload still has its quota but no Pods. Kueue releases that quota
+// only when it processes one of the Workload's Pods, so the preempting job waits until Gangway creates a Pod for the
+// Workload. A deactivated Workload does not count, because its successor would be active.
 func (w *occupancy) hasUnfinishedEviction() bool {
 	o := w.observed
 	return o != nil && !w.hasPods && o.has(conditionEvicted) && o.has(conditionQuotaReserved) && o.isActive()
@@ -103,8 +103,8 @@ func (all workloads) closeUnfinishedEvictions() {
 	}
 }
 
-// findVacancy returns the name of a Workload that has enough vacant slots for pods, or "" if there is none. It prefers
-// an admitted Workload, and then the preferred names.
+// findVacancy returns the name of a Workload that has enough vacant slots for the given Pods, or "" if there is none.
+// It prefers an admitted Workload, and then the Workloads that the preferred argument names.
 func (all workloads) findVacancy(pods podCounts, preferred ...string) (found string) {
 	for _, name := range slices.Concat(preferred, slices.Sorted(maps.Keys(all))) {
 		switch w := all[name]; {
@@ -131,8 +131,8 @@ func (w *occupancy) hasVacancy(pods podCounts) bool {
 	return true
 }
 
-// nameFor returns the name for a replica's new Workload. It returns usual, unless another replica has moved into the
-// Workload with that name, in which case it adds a numeric suffix.
+// nameFor returns the name for a replica's new Workload, which is normally the usual argument. If another replica has
+// moved into the Workload with that name, nameFor adds a numeric suffix.
 func (all workloads) nameFor(usual string) string {
 	name := usual
 	for n := 1; all[name] != nil && len(all[name].staying) > 0; n++ {
@@ -169,7 +169,7 @@ func (all workloads) omits(r *replica) bool {
 }
 
 // total returns the value of annotationTotal for the Workload's Pods. Until Kueue has created the Workload, the total
-// includes the leaving Pods, so that Kueue does not count them in place of missing Pods.
+// includes the Pods that are leaving the Workload, so that Kueue does not count them in place of missing Pods.
 func (w *occupancy) total() int {
 	total := max(w.staying.total(), w.expected)
 	if w.observed == nil {
@@ -202,7 +202,7 @@ func (w *occupancy) addWrite(layout *gang.Layout, ms *workloadv1alpha1.ModelServ
 	}
 }
 
-// releasable returns how many of a PodSet's slots (Pods in its count) the ServingGroup no longer needs.
+// releasable returns how many of the Pods in a PodSet's count the ServingGroup no longer needs.
 func (w *occupancy) releasable(set PodSet) int {
 	if slices.Contains(w.kept, set.Name) {
 		return 0

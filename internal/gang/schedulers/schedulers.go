@@ -222,8 +222,9 @@ func Gangs(podGroups []*volcano.PodGroup, observed gang.Scheduler) []gang.Object
 	return all
 }
 
-// Store is the inverse of Gangs. It splits gangs into new values for a snapshot's PodGroups and Gang.Scheduler fields.
-// Gangs other than Volcano's are dropped unless observed is a *Set, that is, unless an optional scheduler was observed.
+// Store is the inverse of Gangs. It splits the given gangs into new values for a snapshot's PodGroups and
+// Gang.Scheduler fields. Gangs other than Volcano's are kept only if the observed argument is a *Set, which means that
+// an optional scheduler was observed.
 func Store(gangs []gang.Object, observed gang.Scheduler) (podGroups []*volcano.PodGroup, _ gang.Scheduler) {
 	var others []gang.Object
 	for _, o := range gangs {

@@ -77,8 +77,8 @@ func (c *Config) plugin(name string) *plugin {
 	return nil
 }
 
-// flag returns a boolean argument of a Volcano plugin. set is false for a value that is not a boolean, such as "true"
-// in quotes, because Volcano ignores it.
+// flag returns a boolean argument of a Volcano plugin, and whether the argument is set. A value that is not a boolean,
+// such as "true" in quotes, does not count as set, because Volcano ignores it.
 func (c *Config) flag(pluginName, argument string) (value, set bool) {
 	if p := c.plugin(pluginName); p != nil {
 		value, set = p.Arguments[argument].(bool)

@@ -38,7 +38,7 @@ func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, supp
 		pg.Spec.NetworkTopology = topology(nt.GroupPolicy)
 		rolePolicy = nt.RolePolicy
 		if rolePolicy == nil && nt.GroupPolicy != nil && nt.GroupPolicy.Mode == string(schedulingv1beta1.SoftNetworkTopologyMode) {
-			// Volcano ignores the gang's soft topology policy for Pods in a subgroup.
+			// Volcano ignores the gang's soft topology policy for Pods in a subgroup, so use it as the role policy too.
 			rolePolicy = nt.GroupPolicy
 		}
 	}

@@ -6,8 +6,8 @@ import (
 )
 
 // boilerplate matches the text that Volcano puts before its reason: Pod counts by state, and the name of an arbitrary
-// Pod that it has tried. It also matches the sentence without any reason that a Pod gets if it fits on a node, but
-// other Pods of its gang do not.
+// Pod that it has tried. It also matches Volcano's sentence for a Pod that fits on a node while other Pods of its gang
+// do not. That sentence contains no reason.
 var boilerplate = regexp.MustCompile(`^(\d+/\d+ tasks in gang unschedulable(: )?)?` +
 	`(pod group is (not )?ready(, \d+ \w+)*(; Pending: \d+ \w*(, \d+ \w*)*)?)?` +
 	`(\. Origin reason is(: | \S+: ))?` +

@@ -72,7 +72,7 @@ func AwaitsAdmission(pg *PodGroup) bool {
 }
 
 // whyBlocked returns an obstacle that names the reservations that keep a gang out of its queue. Its message is empty if
-// there are none. Like shortages, it omits the amounts that other workloads use.
+// there are none. Like the shortages method, it omits the amounts that other workloads use.
 func (q *Queue) whyBlocked(pg *PodGroup) gang.Obstacle {
 	switch {
 	case !AwaitsAdmission(pg):

@@ -79,8 +79,8 @@ func CompareAge(a, b *Model) int {
 
 // Difference describes one respect in which a model is more permissive than another model that shares its alias.
 type Difference struct {
-	// Field is the path of the field in the model's spec that differs. For a difference in TokenPolicies, it is
-	// ClientsField, because the aliases are what makes the difference matter.
+	// Field is the path of the differing field in the model's spec. If the models differ in their TokenPolicies, Field
+	// is ClientsField, because that difference matters only if the models share an alias.
 	Field string
 	// Message names both models and the fix. Both models get the same message.
 	Message string
@@ -89,8 +89,8 @@ type Difference struct {
 // ClientsField is the Field of the differences that come from TokenPolicies.
 const ClientsField = "spec.gatewayRef.aliases"
 
-// pair holds two models that share an alias. Each check method describes what the open model admits and the strict
-// model rejects, or returns "" if there is no such request.
+// pair holds two models that share an alias, in its open and strict fields. Each check method describes the requests
+// that the open model admits and the strict model rejects, or returns "" if there are none.
 type pair struct {
 	open, strict *Model
 	alias        string

@@ -46,8 +46,8 @@ type acceptance struct {
 	allowsUnlisted bool
 }
 
-// credential is an API key or a token. holder is the name of the key's entry in the Secret or, for a token,
-// ISSUER#VALUE, which is how allowUnlisted names a client.
+// credential is an API key or a token. For a key, the holder field is the name of the key's entry in the Secret. For a
+// token, it is ISSUER#VALUE, which is how allowUnlisted names a client.
 type credential struct {
 	source
 	holder string
@@ -60,7 +60,7 @@ const unknownHolder = ""
 // use its clients.
 type authenticator struct {
 	sources map[source]acceptance
-	// listed maps each holder in claimValues, written as ISSUER#VALUE, to its client's name.
+	// listed maps each ISSUER#VALUE pair in claimValues to the name of its client.
 	listed map[string]string
 	// allowed is the set of allowedClients, or nil if all clients are allowed. models maps each client that is
 	// restricted to certain models to the names that it may request.
@@ -131,7 +131,7 @@ func (a *authenticator) restrict(spec *gangwayv1alpha1.TokenPolicySpec) {
 	}
 }
 
-// narrowed returns the intersection of before and names. A nil before means that all names are allowed.
+// narrowed returns the names that are in both arguments. If the before argument is nil, it stands for all names.
 func narrowed(before sets.Set[string], names []string) sets.Set[string] {
 	if before == nil {
 		return sets.New(names...)

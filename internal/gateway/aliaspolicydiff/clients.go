@@ -15,9 +15,9 @@ import (
 // maxTargets is the maximum number of targetRefs in a TokenPolicy.
 const maxTargets = 16
 
-// checkClients returns a message if the open model serves clients that the strict model rejects, and "" otherwise. It
-// attributes the difference to the policy on the strict model's route, because the policies above the two routes are
-// the same.
+// checkClients returns a message if the model p.open serves clients that the model p.strict rejects, and "" otherwise.
+// It attributes the difference to the policy on the route of p.strict, because both routes have the same Gateway and
+// listener policies.
 func (p pair) checkClients() string {
 	listener := p.open.Scope.Listener
 	above := policies.TokenPoliciesOn(p.policies, policies.Levels(listener.NamespacedName, listener)...)
@@ -28,9 +28,10 @@ func (p pair) checkClients() string {
 	return fmt.Sprintf("%s serves clients that TokenPolicy %q blocks from %s: %s", p.open, ofStrict.Name, p.strict, howToProtect(p.open, ofOpen, ofStrict))
 }
 
-// ownPolicy returns the TokenPolicy that is intended to protect a model's route, or nil. That is the policy in force,
-// unless another policy closes the route because it has lost a conflict or targets a rule that does not exist. The
-// alias's other models then receive all requests, so it is even more important that they have that policy.
+// ownPolicy returns the TokenPolicy that is intended to protect a model's route, or nil. Normally, that is the policy
+// in force. However, another policy can close the route, because that policy has lost a conflict or targets a rule that
+// does not exist. ownPolicy then returns that policy. The alias's other models receive all requests in that case, so it
+// is even more important that they have the same protection.
 func (m *Model) ownPolicy(all []gangwayv1alpha1.TokenPolicy) (own *gangwayv1alpha1.TokenPolicy) {
 	if inForce := policies.TokenPoliciesOn(all, m.Route); len(inForce) > 0 {
 		own = inForce[0]
@@ -46,8 +47,9 @@ func (m *Model) ownPolicy(all []gangwayv1alpha1.TokenPolicy) (own *gangwayv1alph
 	return own
 }
 
-// howToProtect returns advice on giving a model the same protection as the wanted policy. own is the model's current
-// policy, or nil. It never advises adding a second policy to a route, because the two would conflict.
+// howToProtect returns advice on giving a model the same protection as the wanted policy. The own argument is the
+// model's current policy, or nil. howToProtect never advises adding a second policy to a route, because the two would
+// conflict.
 func howToProtect(m *Model, own, wanted *gangwayv1alpha1.TokenPolicy) string {
 	target := fmt.Sprintf("{group: %s, kind: HTTPRoute, name: %s}", gatewayv1.GroupName, m.Route.Name)
 	switch {

@@ -45,8 +45,8 @@ func (p pair) checkCORS() string {
 // safeMethods are the HTTP methods that browsers allow regardless of allowMethods.
 var safeMethods = []gatewayv1.HTTPMethodWithWildcard{http.MethodGet, http.MethodHead, http.MethodPost}
 
-// widerField returns the name of the first field in which the open filter allows more than the strict filter, or "" if
-// there is none.
+// widerField returns the name of the first field in which the first filter (open) allows more than the second filter
+// (strict), or "" if there is none.
 func widerField(open, strict *gatewayv1.HTTPCORSFilter) string {
 	switch {
 	case !coversAll(strict.AllowOrigins, open.AllowOrigins, corsorigins.Covers):

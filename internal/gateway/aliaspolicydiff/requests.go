@@ -17,8 +17,9 @@ const (
 	admitted
 )
 
-// request represents all requests that get the same result from each authenticator, so that a thousand clients reduce
-// to a few requests. Its four elements are enough for the authenticators of a Gateway, its listener and two routes.
+// request represents all requests for which the authenticators return the same results, so that a thousand clients
+// reduce to a few values of this type. The four elements are enough for the authenticators of a Gateway, its listener
+// and two routes.
 type request [4]authResult
 
 // admitsMore reports whether some request for an alias passes the open chain but not the strict chain. The two chains
@@ -46,8 +47,9 @@ func admitsMore(open, strict chain, alias string) bool {
 // credential for each name in the policies, and for an unknown holder. A request can carry a credential from each
 // source, because an API key can be in two Secrets, and a token can accompany a key.
 //
-// It assumes that a Secret can have a key for any name. The admission webhook may not read Secrets, and two routes that
-// are equivalent only until the next key is created do not have the same access policies.
+// It assumes that a Secret can have a key for any name, for two reasons. First, the admission webhook is not allowed to
+// read Secrets. Second, two routes do not have the same access policies if they are equivalent only until the next key
+// is created.
 func possibleRequests(authenticators []*authenticator, alias string) sets.Set[request] {
 	holders, audiences := sets.New(unknownHolder), map[source]sets.Set[audience]{}
 	for _, g := range authenticators {
@@ -88,8 +90,8 @@ func requestsWith(c credential, audiences sets.Set[audience], authenticators []*
 	return all
 }
 
-// combine returns the requests in first, both unchanged and with the credentials of each request in further added. An
-// authenticator decides by the first credential whose client it recognizes.
+// combine returns the requests in the first set, and also each of them with the credentials of each request in the
+// further set added. An authenticator decides by the first credential whose client it recognizes.
 func combine(first, further sets.Set[request]) sets.Set[request] {
 	all := first.Clone()
 	for a := range first {

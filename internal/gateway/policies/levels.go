@@ -46,10 +46,10 @@ func GatewayOf(set *gatewayv1.ListenerSet) types.NamespacedName {
 	return types.NamespacedName{Namespace: string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(set.Namespace))), Name: string(ref.Name)}
 }
 
-// Levels returns the levels that a request passes through on a Gateway, from widest to narrowest. stops are the
-// request's listener, which can belong to a ListenerSet, followed by its route rule. The longest result is therefore:
-// Gateway, ListenerSet, listener, route, rule. The policies at all levels apply, so that a narrower level cannot relax
-// a wider level's policy.
+// Levels returns the levels that a request passes through on a Gateway, from widest to narrowest. The stops argument
+// holds the request's listener, which can belong to a ListenerSet, followed by its route rule. The longest result is
+// therefore: Gateway, ListenerSet, listener, route, rule. The policies at all levels apply, so that a narrower level
+// cannot relax a wider level's policy.
 func Levels(gateway types.NamespacedName, stops ...Level) []Level {
 	levels := append(make([]Level, 0, 5), Level{Kind: "Gateway", NamespacedName: gateway})
 	for _, stop := range stops {

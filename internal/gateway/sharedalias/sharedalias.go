@@ -57,8 +57,8 @@ func (o Offer) Advice(other Offer, name string) string {
 	return "to share it, give both models the same gatewayRef.host"
 }
 
-// Carrier passes an Offer from the planner to the admission webhook, embedded in a type of Gangway's released Go API.
-// It has no exported fields or methods, because the released type would have to keep them forever.
+// Carrier passes an Offer from the planner to the admission webhook. It is embedded in a type of Gangway's released Go
+// API. It has no exported fields or methods, because that type would have to keep them forever.
 type Carrier struct{ offer Offer }
 
 func (c Carrier) carried() Offer { return c.offer }

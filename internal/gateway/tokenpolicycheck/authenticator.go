@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// Authenticator describes a TokenPolicy with apiKeys or jwt, which identifies the client of each request. Policies
-// below it that have neither field use its clients.
+// Authenticator describes a TokenPolicy that identifies the client of each request, through its apiKeys or jwt field.
+// Lower-level policies that have neither field use the clients that this policy identifies.
 type Authenticator struct {
 	policy types.NamespacedName
 	// secret names the Secret with the API keys, and is empty without apiKeys. hashes holds the hashes of those keys,

@@ -10,9 +10,9 @@ import (
 // UseClientsAbove is the fix for a policy whose credentials are rejected by the policies above it.
 const UseClientsAbove = "remove apiKeys and jwt from this policy, and list clients of the policy above it in allowedClients"
 
-// NoCommonCredential returns a mistake if, for any of the chains above a policy, no single API key or token passes both
-// that chain and the policy. A request could still pass with two credentials in two headers, but the OpenAI and
-// Anthropic SDKs accept only one key.
+// NoCommonCredential checks a policy against each chain of policies above it. It returns a Mistake if there is a chain
+// for which no single API key or token passes both that chain and the policy. A request could still pass with two
+// credentials in two headers, but the OpenAI and Anthropic SDKs accept only one key.
 func NoCommonCredential(own *Authenticator, chains []AuthenticatorChain) []Mistake {
 	if own == nil || !(AuthenticatorChain{own}).mayAdmit() {
 		return nil // An empty Secret is reported by a separate message.
@@ -39,7 +39,7 @@ func NoCommonCredential(own *Authenticator, chains []AuthenticatorChain) []Mista
 // empty. Audiences and claims are not compared, because a token can have several of each.
 func (c AuthenticatorChain) mayAdmit() bool {
 	issuers := sets.New(c[0].issuers...)
-	var hashes sets.Set[string] // hashes stays nil for as long as any key could pass.
+	var hashes sets.Set[string] // The hashes variable stays nil for as long as any key could pass.
 	for _, f := range c {
 		issuers = issuers.Intersection(sets.New(f.issuers...))
 		switch {

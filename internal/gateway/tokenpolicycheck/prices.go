@@ -56,9 +56,9 @@ func ServedNames(model metav1.Object) (names []string) {
 	return names
 }
 
-// UnmatchedPrices returns a mistake for each price that does not apply to any request, up to maxMistakes. matches
-// reports whether a name is one of the spending.PriceNames of a backend behind the policy. models is called only to
-// explain a mistake, and may return the same model several times.
+// UnmatchedPrices returns a Mistake for each price that does not apply to any request, up to maxMistakes. The matches
+// function reports whether a name is one of the spending.PriceNames of a backend behind the policy. The models function
+// is called only to explain a mistake, and may return the same model several times.
 func UnmatchedPrices(spec *gangwayv1alpha1.TokenPolicySpec, matches func(name string) bool, models func() []Model) (found []Mistake) {
 	var known *catalog
 	for i, price := range spec.Prices {

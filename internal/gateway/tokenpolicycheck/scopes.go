@@ -33,7 +33,7 @@ func ConflictFix(winner, loser metav1.Object) string {
 	}
 	moved := l
 	if policies.Authenticates(&l.Spec) && !policies.Authenticates(&w.Spec) {
-		moved = w // The policy that identifies clients must stay above the other policy.
+		moved = w // The policy that identifies clients must keep the broader target.
 	}
 	return fmt.Sprintf("attach %q to a narrower target, such as a listener (sectionName) or an HTTPRoute; "+
 		"merging would drop the limits of one scope", moved.Name)
@@ -66,8 +66,8 @@ func UnlimitedClients(p *gangwayv1alpha1.TokenPolicy, chains [][]*gangwayv1alpha
 	return nil
 }
 
-// limit classifies a TokenPolicy's limits, from weakest to strongest. UnlimitedClients expects each per-user limit to
-// be accompanied by a per-client limit of the same or a stronger kind.
+// limit classifies a TokenPolicy's limits, from weakest to strongest. The UnlimitedClients check expects each per-user
+// limit to be accompanied by a per-client limit that is at least as strong.
 type limit int
 
 const (

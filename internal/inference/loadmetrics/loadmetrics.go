@@ -14,7 +14,8 @@ import (
 
 // Reading is one sample of an engine's load, for one data-parallel rank or for all ranks together.
 type Reading struct {
-	// Size is how many sequences the engine can run at once, as it reports or, failing that, by its default.
+	// Size is how many sequences the engine can run at once. It is the number that the engine reports, or the engine's
+	// default if it reports none.
 	Size    demand.Size
 	Running int
 	// Waiting counts the sequences that are waiting for capacity. It excludes sequences that are waiting for a KV
@@ -62,7 +63,7 @@ type Signal struct {
 // Signals lists the load endpoints of vLLM, SGLang and llama.cpp.
 var Signals = []Signal{VLLM, SGLang, {Path: "/props", Read: readLlamaCpp, PrefixCache: llamaCppCache, OnlySize: true}}
 
-// The Signals of the engines that can have data-parallel ranks.
+// VLLM and SGLang are the Signals of the engines that can have data-parallel ranks.
 var (
 	VLLM   = Signal{Path: "/metrics", Read: readVLLM, ByRank: vllmByRank, PrefixCache: vllmCache}
 	SGLang = Signal{Path: "/v1/loads", Read: readSGLang, ByRank: sglangByRank, PrefixCache: sglangCache}

@@ -111,8 +111,8 @@ func List(names []string, entry string, hasDefault bool) Outcome {
 	return Listed
 }
 
-// Name returns the model name in a request. body is nil if the request has no body. A Header sent by the client is used
-// only if the request contains no other model name that a server could read.
+// Name returns the model name in a request. body is nil if the request has no body. If the client sends the model
+// header (Header), it is used only if the request contains no other model name that a server could read.
 func Name(r *http.Request, body *payload.Request) string {
 	switch sent := r.Header.Get(Header); {
 	case body == nil:

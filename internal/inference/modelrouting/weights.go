@@ -16,9 +16,11 @@ type Rule interface {
 	SharesName() bool
 }
 
-// RulesForName returns the rules that serve a model name: the first rule and, if that rule shares the name as an alias,
-// the first sharing rule of each other route. matching must hold the rules of one namespace that match a request, in
-// order of precedence. The result reuses its memory.
+// RulesForName returns the rules that serve a model name. The result starts with the first matching rule. If that rule
+// shares the name as an alias, the result also includes the first sharing rule of each other route.
+//
+// The argument must hold the rules of one namespace that match a request, in order of precedence. The result reuses the
+// argument's memory.
 func RulesForName[R Rule](matching []R) []R {
 	found := matching[:0]
 	for _, rule := range matching {

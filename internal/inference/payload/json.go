@@ -24,13 +24,14 @@ type scanner struct {
 	request *Request
 	data    []byte
 	at      int
-	// start and elements are the start offset and the Request.Elements of the current top-level field's value.
+	// These fields describe the value of the current top-level field. start is the offset at which that value begins,
+	// and elements is what Request.Elements returns for it.
 	start    int
 	elements []int
 	// within is the quoted key of the field whose value is being scanned.
 	within []byte
-	// context says what an engine expects of the current value, and part holds the media-related fields of the
-	// innermost object.
+	// The context field says what an engine expects of the current value. The part field holds the media-related fields
+	// of the innermost JSON object.
 	context    valueContext
 	part       partFields
 	linksMedia bool

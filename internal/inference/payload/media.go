@@ -190,8 +190,8 @@ func (s *scanner) addMediaIf(isMedia bool, value Span) {
 func (s *scanner) foundMedia() []Span {
 	slices.SortFunc(s.media, func(a, b Span) int { return a.Start - b.Start })
 	if s.request.Has(Messages) {
-		// A reranker's documents can be images, but in a chat, the template renders every field of the documents as
-		// text.
+		// In a chat request, the template renders every field of the documents as text, so they contain no media. In
+		// contrast, a reranker's documents can be images.
 		return slices.DeleteFunc(s.media, s.request.Span(Documents).contains)
 	}
 	return s.media

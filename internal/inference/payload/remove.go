@@ -10,9 +10,9 @@ import (
 // maxNesting is how many levels of objects Without searches. Each level is scanned again.
 const maxNesting = 3
 
-// Without returns a copy of a JSON request without the fields for which unwanted returns true, or r itself if there are
-// none. It also searches the objects for whose names nested returns true. Removed fields are overwritten with spaces,
-// so all other fields keep their positions.
+// Without returns a copy of a JSON request without the fields for which the unwanted function returns true. If there
+// are no such fields, it returns r itself. It also searches inside an object if the nested function returns true for
+// the object's name. Removed fields are overwritten with spaces, so all other fields keep their positions.
 func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	search := removal{data: r.Data, unwanted: unwanted, nested: nested}
 	search.object(bytes.IndexByte(r.Data, '{'), 1)
@@ -35,8 +35,9 @@ func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	return &edited
 }
 
-// Replace returns the pieces of a JSON body from which the unwanted top-level fields are removed, and to which fields,
-// such as `"a":1,"b":2`, is appended. The pieces share memory with Data. If unwanted is nil, the body is not scanned.
+// Replace returns the pieces of an edited JSON body. The edit removes the top-level fields for which unwanted returns
+// true, and appends the fields argument, such as `"a":1,"b":2`. The pieces share memory with Data. If unwanted is nil,
+// the body is not scanned.
 func (r *Request) Replace(unwanted func(name string) bool, fields []byte) (parts [][]byte) {
 	search := removal{data: r.Data, unwanted: unwanted, nested: func(string) bool { return false }}
 	if unwanted != nil {
@@ -63,7 +64,8 @@ type removal struct {
 	spans            []Span
 }
 
-// object adds the unwanted fields of the object that starts at the given offset, each together with one comma.
+// object marks for removal the unwanted fields of the JSON object that starts at the given offset. Each field is
+// removed together with one comma.
 func (r *removal) object(at, level int) {
 	s := scanner{data: r.data, at: at + 1}
 	for first, kept := true, false; ; first = false {

@@ -28,7 +28,7 @@ func (r *Request) WeightedSizeOf(value Span, mediaSize int) int {
 	return TextSize(r.Data[value.Start:value.End]) + r.mediaSurplus(value, mediaSize)
 }
 
-// mediaSurplus returns the size adjustment for counting each of the media within a value as mediaSize instead of its
+// mediaSurplus returns how much the size of a value grows if each media item in it counts as mediaSize instead of its
 // actual length. The result can be negative.
 func (r *Request) mediaSurplus(value Span, mediaSize int) (surplus int) {
 	for _, s := range r.MediaIn(value) {

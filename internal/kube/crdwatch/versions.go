@@ -121,8 +121,8 @@ func (t transport) repeat(r *http.Request, known, other string) (*http.Response,
 	return response, err
 }
 
-// converter is a reader that rewrites apiVersion in JSON with one document or watch event per line. User-supplied text
-// cannot match by accident, because quotes are escaped in strings.
+// converter is a reader that rewrites apiVersion in JSON input. The input has one document or watch event per line.
+// User-supplied text cannot match by accident, because quotes are escaped in strings.
 type converter struct {
 	io.Closer
 	lines    *bufio.Reader

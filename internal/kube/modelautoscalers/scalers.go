@@ -17,8 +17,8 @@ import (
 )
 
 // ReadScalers returns the objects that override the replicas in a model's spec, keyed by role, or by "" for the whole
-// model. An autoscaler takes precedence over an adapter, and an HPA over a ModelAutoscaler. On error, the result still
-// contains what could be read.
+// model. An autoscaler takes precedence over a RoleScalingAdapter, and an HPA takes precedence over a ModelAutoscaler.
+// On error, the result still contains what could be read.
 func ReadScalers(ctx context.Context, from client.Reader, model modelinfo.ID) (map[string]capacity.Scaler, error) {
 	all, err := readWithAdapters(ctx, from, model.Namespace)
 	scalers := map[string]capacity.Scaler{}

@@ -4,9 +4,9 @@ import "context"
 
 type contextKey struct{}
 
-// NewContext returns a context that carries an Inventory, so that a command and another command that it runs list the
-// cluster only once. The commands' options are a released struct and cannot carry the Inventory. Read ignores the
-// context value, so only callers of FromContext are affected.
+// NewContext returns a context that carries an Inventory. When one command runs another, this lets them list the
+// cluster's objects only once. The commands' options cannot carry the Inventory, because their struct is part of the
+// published API. The Read function ignores the context value, so only callers of FromContext are affected.
 func NewContext(ctx context.Context, known Inventory) context.Context {
 	return context.WithValue(ctx, contextKey{}, known)
 }

@@ -92,8 +92,8 @@ func readCatalog(ctx context.Context, c client.Reader, needsClasses bool) (*dra.
 	return catalog, nil
 }
 
-// readDRA reads the cluster's DRA devices and claims, and combines them with objects, which the caller has partly
-// filled in. It returns nil if the cluster does not serve the DRA API.
+// readDRA reads the cluster's DRA devices and claims, and combines them with the objects argument, which the caller has
+// partly filled in. It returns nil if the cluster does not serve the DRA API.
 func readDRA(ctx context.Context, c client.Reader, namespace string, pods []corev1.Pod, objects capacity.DRAObjects) (*capacity.DRA, error) {
 	hasClaims := slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return podstate.UsesClaims(&pod) })
 	catalog, err := readCatalog(ctx, c, hasClaims)

@@ -30,8 +30,8 @@ var (
 // IsUnrelatedToNode reports whether an error was clearly not caused by the node on which it occurred. It is false for an
 // unknown error.
 func IsUnrelatedToNode(text string) bool {
-	// The Hugging Face client reports a missing directory as an invalid repository, and that directory can be on the
-	// node.
+	// A missing directory can be a problem of the node, although the Hugging Face client reports it as an invalid
+	// repository.
 	lacksDirectory := strings.Contains(text, "no such directory")
 	return ofOtherCause.MatchString(text) && !ofNode.MatchString(text) && !lacksDirectory
 }

@@ -27,12 +27,12 @@ import (
 const (
 	// Webhook is the name of the Pod webhook in config/webhook.
 	Webhook = "pod.gangway.dev"
-	// GatePrefix starts the gate's name, and is followed by the scheduler of the Pod's revision. All webhook replicas
-	// therefore inject the same scheduler, whichever revisions are in their caches.
+	// GatePrefix is the start of the gate's name. The rest of the name is the scheduler of the Pod's revision. All
+	// webhook replicas therefore inject the same scheduler, whichever revisions are in their caches.
 	GatePrefix = Prefix + "="
-	// JoinAnnotation holds the name of the Kubernetes PodGroup that the Pod joins, which only the planner knows. An
-	// older webhook leaves this invalid annotation in place, so the Pod is rejected rather than stored without its
-	// gang.
+	// JoinAnnotation holds the name of the Kubernetes PodGroup that the Pod joins, which only the planner knows. The
+	// annotation's own name is deliberately invalid. An older webhook leaves the annotation in place, so the Pod is
+	// rejected rather than stored without its gang.
 	JoinAnnotation = Prefix + "-group="
 	// QueueGroupAnnotation holds the name of the Pod's group in Kueue, and works like JoinAnnotation. The controller
 	// sets Kueue's other metadata directly, so that the Pod gets Kueue's gate even if Kueue's webhook runs first.

@@ -41,8 +41,9 @@ var progressReasons = []string{"Pulling", "Pulled", "Created", "Started"}
 // Warning is a warning Event that may explain why a scheduled Pod does not start.
 type Warning struct {
 	*corev1.Event
-	// IsOutdated is true if the kubelet has made progress since, for example by pulling an image. The kubelet reports a failure to
-	// prepare devices, volumes or the sandbox only in an Event, and does not report when it succeeds.
+	// IsOutdated is true if the kubelet has made progress since the Event, for example by pulling an image. The kubelet
+	// reports a failure to prepare devices, volumes or the sandbox only in an Event, and does not report when that step
+	// succeeds.
 	IsOutdated bool
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 	"time"
-	_ "time/tzdata" // Neither the image nor every machine that runs kubectl gangway has files with the zones.
+	_ "time/tzdata" // Embed the time zone data, which the image and some machines that run kubectl gangway lack.
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )

@@ -55,8 +55,8 @@ type Observed struct {
 	Claim *corev1.PersistentVolumeClaim
 	// Log is the tail of JobPod's log while the Pod runs, if the log could be read.
 	Log string
-	// PerNode holds the state of per-node downloads, and can be nil. It is a pointer because released snapshot types
-	// contain an Observed, which must stay comparable.
+	// PerNode holds the state of per-node downloads, and can be nil. It is a pointer because Observed must stay
+	// comparable: the snapshot types in Gangway's released Go API contain an Observed.
 	PerNode *PerNode
 	// PodLog is the tail of the init container's log, from the Pod that initcontainer.FirstRunning returns.
 	PodLog string
@@ -67,6 +67,7 @@ type Observed struct {
 	QuotaIsFull bool
 	// Forbidden is the API server's error message if the reader is not allowed to read these objects.
 	Forbidden string
-	// ByUser is true if kubectl gangway read this state. The user's permissions say nothing about the manager's.
+	// ByUser is true if kubectl gangway read this state with the user's permissions. Those permissions say nothing
+	// about what the manager is allowed to read.
 	ByUser bool
 }

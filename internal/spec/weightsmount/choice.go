@@ -34,8 +34,8 @@ type Choice struct {
 	// Additional holds the commits of the repositories in weights.additional.
 	Additional Commits
 	// WithoutShell is true if the Pods do not need a shell to prepare the weights for use. It is false in revisions
-	// from Gangway 0.5.0, whose Pods use a shell, and whose download has only part of the engine's access to the
-	// Hugging Face Hub. A Deployment records this in the version of its defaults instead.
+	// from Gangway 0.5.0. The Pods of those revisions use a shell, and their download has only part of the engine's
+	// access to the Hugging Face Hub. A Deployment records this choice in the version of its defaults instead.
 	WithoutShell bool
 	// WithoutSubPath is true if AvoidSubPaths is applied to the Pods. It is false in revisions from before Gangway
 	// 0.8.0, and in revisions without a hostPath. A Deployment records this in the version of its defaults instead.

@@ -62,8 +62,8 @@ func LastReport(text string) (Report, bool) {
 	return Report{}, false
 }
 
-// isValid reports whether the report is well formed. The user's image could print anything, and the commit becomes part
-// of a path and the reason part of a status.
+// isValid reports whether the report is well formed. The check is needed because the user's image could print anything.
+// The report's commit becomes part of a path, and its reason becomes part of a status.
 func (r Report) isValid() bool {
 	if r.Bytes < 0 || r.Bytes > r.Total || r.RetryAfterSeconds < 0 {
 		return false

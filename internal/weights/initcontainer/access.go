@@ -14,9 +14,10 @@ import (
 )
 
 // The download container gets everything that the engine uses to reach the Hugging Face Hub. Files are the difficult
-// part: a variable from envFrom can name any path, and Gangway does not read a model's ConfigMaps or Secrets. So if a
-// variable may be hidden in this way, the download mounts every volume that can contain only settings. This grants
-// little extra access, because the download runs as the engine's user and has the engine's envFrom anyway.
+// part. A variable from envFrom can name any path, and Gangway cannot see its value, because it does not read a model's
+// ConfigMaps or Secrets. So if a variable may be hidden in this way, the download mounts every volume that can contain
+// nothing but settings. This grants little extra access, because the download runs as the engine's user and has the
+// engine's envFrom anyway.
 
 var (
 	// standardCAPaths matches the paths where libraries look for CA certificates by default. standardTokenPath matches
@@ -50,8 +51,8 @@ func AddHubAccess(c *corev1.Container, pod *corev1.PodSpec, secretName string) {
 }
 
 // preferSecret configures a download that has its own Secret. It still adds the engine's token, because the Secret may
-// specify only a mirror. If the Secret does contain a token or a proxy, the script finds that key under a prefix and
-// prefers it.
+// specify only a mirror. If the Secret does contain a token or a proxy, the download script finds that value in an
+// environment variable with a prefixed name, and prefers it.
 func preferSecret(c, server *corev1.Container, secretName string) {
 	addVariables(c, server, func(name string) bool { return name == tokenVariable })
 	mayHideKey := func(v corev1.EnvVar) bool { return strings.HasSuffix(v.Name, "_TOKEN") || isForProxy(v.Name) }

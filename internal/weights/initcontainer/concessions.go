@@ -127,9 +127,9 @@ func copyStorage(c, server *corev1.Container) bool {
 	return isRequested || isLimited
 }
 
-// raiseDefaultLimit gives the download container an ephemeral storage limit that covers the weights plus the
-// LimitRange's default limit for each container. It takes that default from the rejection message, and reports whether
-// it set a limit.
+// raiseDefaultLimit gives the download container an ephemeral storage limit, and reports whether it did. The limit is
+// the space for the weights plus the LimitRange's default limit for each container. That default is taken from the
+// rejection message.
 func raiseDefaultLimit(c *corev1.Container, containers int, rejection string) bool {
 	match := defaultStorageLimit.FindStringSubmatch(rejection)
 	if match == nil || c.Name != Container {

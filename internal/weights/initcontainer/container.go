@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// Pods created by every release contain the container that this file builds, so it must never change. Pods since
-// Gangway 0.6.0, and all Jobs, also get the additions of AddHubAccess.
+// The container that this file builds must never change, because the Pods created by every Gangway release contain it.
+// AddHubAccess makes further additions to all Jobs, and to Pods created since Gangway 0.6.0.
 
 const tokenVariable = "HF_TOKEN"
 

@@ -12,9 +12,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// A LimitRange assigns its default, or else its maximum, to each container that does not set a limit. A Pod reserves
-// the devices of its largest init container for its whole lifetime, so a maximum of 4 GPUs would make an engine with 1
-// GPU occupy 4. The API server admits such a Pod, so the problem is visible only in its response to a dry run.
+// A LimitRange assigns its default limit, or else its maximum, to each container that does not set a limit. That
+// includes init containers, and a Pod reserves the devices of its largest init container for its whole lifetime. A
+// maximum of 4 GPUs would therefore make a Pod whose engine needs 1 GPU occupy 4. The API server admits such a Pod, so
+// the problem is visible only in the Pod that a dry run returns.
 
 // DeclineDevices keeps admission from assigning devices, such as GPUs, to the containers that Gangway adds. It sets
 // their device limits to 0, or to the namespace's minimum. It reports whether it changed the Pod.
@@ -86,8 +87,8 @@ func isDevice(name corev1.ResourceName) bool {
 // captures the resource and the minimum.
 var rejectedZero = regexp.MustCompile(`minimum (\S+) usage per \w+ is (\d+[a-zA-Z]*)|([\w./-]+) max limit to request ratio`)
 
-// raiseToMinimum raises the containers' device limits to the LimitRange minimums in a rejection message, or to 1 for a
-// ratio. It reports whether it raised any limit.
+// raiseToMinimum raises the containers' device limits to the minimums that a LimitRange's rejection message states. If
+// the rejection is about a limit-to-request ratio, it raises the limit to 1. It reports whether it raised any limit.
 func raiseToMinimum(zeros map[corev1.ResourceName][]*corev1.Container, rejection string) (hasChanged bool) {
 	for _, match := range rejectedZero.FindAllStringSubmatch(rejection, -1) {
 		name := corev1.ResourceName(match[1] + match[3])

@@ -45,7 +45,7 @@ func AddWeights(pod *corev1.PodSpec, files weightsmount.Files, engineImage strin
 }
 
 // useImageOfDownload makes sure that an init container, which has inherited the server's image, runs in an image with
-// Python. It prefers weights.image, and then engineImage if the Pod does not run an engine.
+// Python. The first choice is weights.image. The second is engineImage, but only if the Pod does not run an engine.
 func useImageOfDownload(c *corev1.Container, pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
 	if engine.Read(pod).Engine != nil {
 		engineImage = c.Image

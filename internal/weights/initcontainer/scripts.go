@@ -15,9 +15,9 @@ type Scripts struct {
 	UseShell bool
 }
 
-// ImageFor returns the image for an init container that runs a script before the server starts. A user who sets
-// weights.image may have an engine image without python3, so the script runs in weights.image unless the server uses an
-// official engine image or UseShell is set.
+// ImageFor returns the image for an init container that runs a script before the server starts. If the user has set
+// weights.image, the script runs in that image, because the user's engine image may lack python3. The exceptions are a
+// server with an official engine image, and Scripts with UseShell set.
 func (s Scripts) ImageFor(server *corev1.Container) string {
 	if s.UseShell || s.DownloadImage == "" || engine.IsOfficialImage(server.Image) {
 		return server.Image

@@ -61,8 +61,9 @@ type Settings struct {
 	// Checked lists the servers to health-check. It is derived from the model's Pods, and is set only with
 	// HealthCheck.Generate.
 	Checked *Checked `json:"checked,omitzero"`
-	// Sizing and Stated both carry the servers' concurrency limits. There are two fields because released proxy Pods
-	// monitor the engines whenever they receive "sizing". Access them through SetSizes, Flag and WatchesEngines.
+	// Sizing and Stated both carry the servers' concurrency limits. There are two fields because proxy Pods of
+	// published Gangway releases monitor the engines whenever they receive the JSON key "sizing". Access the fields
+	// through SetSizes, Flag and WatchesEngines.
 	Sizing *Sizing `json:"sizing,omitzero"`
 	Stated *Sizing `json:"stated,omitzero"`
 	// Names lists the model names that each revision serves. It is derived from the model's Pods.
@@ -113,11 +114,11 @@ func (s *Settings) Flag(address string) demand.Size {
 }
 
 // Checked lists a model's servers that have been serving and are still running. The proxy health-checks them even while
-// they get no requests, because a hung engine can fail its readiness probe. Such a server is left out of the endpoints,
-// so that a proxy of another release or vendor cannot send requests to it.
+// they get no requests, because a hung engine can fail its readiness probe. A server that fails that probe is left out
+// of the endpoints, so that a proxy of another release or vendor cannot send requests to it.
 //
-// The servers that do get requests are listed too, so that a check continues when its server is removed from the
-// endpoints, which arrive in a separate update.
+// The servers that do get requests are listed too. The endpoints arrive in a separate update, and this lets a server's
+// health check continue when the server is removed from them.
 type Checked struct {
 	// Servers is sorted by address. Each entry has only its Address and, for a model with prefill and decode roles, its
 	// Role.

@@ -6,8 +6,8 @@ package balancing
 // A server is listed as soon as it has an address, so a proxy Pod knows the server's names before it receives the
 // endpoint.
 type Names struct {
-	// Revisions lists the revisions that have Pods, and the newest revision. Revisions with the same names are merged
-	// into one entry.
+	// Revisions lists the revisions that have Pods, and the newest revision. Revisions that serve the same model names
+	// are merged into one entry.
 	Revisions []Revision `json:"revisions"`
 }
 
@@ -18,8 +18,8 @@ type Revision struct {
 	Models   []string `json:"models,omitempty"`
 	Adapters []string `json:"adapters,omitempty"`
 	// StandIns handles an alias that resolved to an adapter in this revision, but resolves to another name in the
-	// current spec. It maps the new name to that adapter. These servers get requests for the alias with the adapter's
-	// name, because the base model would respond differently.
+	// current spec. It maps the new name to that adapter. Requests for the alias are sent to these servers with the
+	// adapter's name, because the base model would respond differently.
 	StandIns map[string]string `json:"standIns,omitempty"`
 	// Others describes how the servers handle a name that is in neither Models nor Adapters.
 	Others OtherNames `json:"others,omitzero"`

@@ -30,8 +30,8 @@ type PrefillDecode struct {
 // server cannot process a prompt.
 func (p *PrefillDecode) DecodesAlone() bool { return p.Protocol != SGLang }
 
-// CanServe reports whether the model has a decode server that is not draining and, unless DecodesAlone is true, such a
-// prefill server in the same group.
+// CanServe reports whether the model has a decode server that is not draining. Unless DecodesAlone is true, that
+// server's group must also have a prefill server that is not draining.
 func (p *PrefillDecode) CanServe() bool {
 	hasPrefill := map[string]bool{}
 	for _, s := range p.Servers {

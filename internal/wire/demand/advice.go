@@ -16,8 +16,8 @@ type BackendAdvice struct {
 	// requests, runs a release that does not support claims.
 	SlotClaims [][]Claim `json:"claims,omitempty"`
 	Own        int       `json:"own,omitempty"`
-	// Others lists the request counts of the other proxy Pods that have requests, in ascending order. It determines how
-	// the slots are divided if SlotClaims is empty or the receiver does not understand it.
+	// Others lists the request counts of the other proxy Pods that have requests, in ascending order. These counts
+	// determine how the slots are divided if SlotClaims is empty, or if the receiving Pod does not support SlotClaims.
 	Others []int `json:"others,omitempty"`
 	// Measured is, for each role, the mean number of slots per server that proxy Pods have measured, or 0. A new proxy
 	// Pod starts with these values.

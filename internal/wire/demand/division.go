@@ -11,12 +11,12 @@ type division struct {
 	// nextServer contains, for each proxy Pod, the index of the server at which the search for its next slot starts.
 	nextServer []int
 
-	// free contains the slots that have not been granted yet. leftByOthers contains those slots plus the slots granted
-	// to this proxy Pod.
+	// The free field contains the slots that have not been granted yet. leftByOthers contains those slots plus the
+	// slots granted to this proxy Pod.
 	free, leftByOthers Share
 	ownSlots           []int
-	// unmet lists the priorities for which another proxy Pod was granted fewer slots than it claims, or has requests
-	// that wait for the servers to process earlier prompts.
+	// unmet lists the priorities at which another proxy Pod still has demand. That Pod either was granted fewer slots
+	// than it asked for, or has requests that wait for the servers to process earlier prompts.
 	unmet []int
 }
 
@@ -92,8 +92,8 @@ func (d *division) grantOnServer(plane int, c Claim) {
 	}
 }
 
-// grantInRounds gives each proxy Pod one slot per round, until every Pod has the number in wanted or no slot is left.
-// It subtracts the granted slots from wanted.
+// grantInRounds gives each proxy Pod one slot per round, until every Pod has the slots that it wants or no slot is
+// left. The wanted argument holds the number for each Pod, and the granted slots are subtracted from it.
 func (d *division) grantInRounds(wanted []int, mayUseReserve bool) {
 	planes := d.order(wanted, mayUseReserve)
 	for len(planes) > 0 {
@@ -122,11 +122,11 @@ func (d *division) order(wanted []int, mayUseReserve bool) []int {
 	first := 0
 	switch {
 	case !mayUseReserve && d.free.Unreserved < len(planes):
-		// Rotate the first position over time, because one slot for every Pod would use up the reserved slots.
+		// Giving one slot to every proxy Pod would use up the reserved slots, so rotate over time which Pod goes first.
 		first = d.timeSlice % len(planes)
 	case d.free.Slots() < len(planes):
-		// Each Pod puts itself first, and therefore sends one request. The engine serves these requests in order of
-		// arrival.
+		// Each proxy Pod puts itself first when it computes this order, and therefore sends one request. The engine
+		// serves these requests in order of arrival.
 		first = max(0, slices.Index(planes, d.own))
 	}
 	return slices.Concat(planes[first:], planes[:first])

@@ -46,8 +46,8 @@ type Requests struct {
 // All returns the number of open and waiting requests.
 func (r Requests) All() int { return r.Open + r.Waiting }
 
-// Demand returns the number of open and waiting requests plus TurnedAway, the requests that would be open if the model
-// had had capacity for them.
+// Demand returns the sum of the open requests, the waiting requests and TurnedAway. TurnedAway counts the requests that
+// would be open if the model had had capacity for them.
 func (r Requests) Demand() int { return r.All() + r.TurnedAway }
 
 func (r *Requests) add(other Requests) {
@@ -82,9 +82,9 @@ type Load struct {
 	// podreport.DrainKey. Zero confirms that the Pod will get no more requests. A Pod that has no requests but could
 	// still get some is omitted.
 	Draining map[string]int `json:"draining,omitempty"`
-	// Hung is a sorted list of the servers that accept connections, but have failed their health check for its
-	// replaceAfter period. A proxy Pod lists them in the format that ParseServer reads, and the control plane lists
-	// their Pods.
+	// Hung is a sorted list of the servers that accept connections, but have been failing their health check for the
+	// check's replaceAfter period. A proxy Pod lists the servers in the format that ParseServer reads, whereas the
+	// control plane lists the servers' Pods.
 	Hung []string `json:"hung,omitempty"`
 	// Survey is the result of a load query. It is nil unless the Advice requested one. The function Add does not sum
 	// it.
@@ -122,8 +122,8 @@ func (l *Load) Demand() (sequences int) {
 	return sequences
 }
 
-// SetSequences sets Sequences only if its demand differs from the demand in Requests for some role, because space in a
-// Lease is limited.
+// SetSequences sets the Sequences field only if, for some role, the given sequences have a different Demand than the
+// Requests field. Omitting them otherwise saves space, which is limited in a Lease.
 func (l *Load) SetSequences(sequences [Roles]Requests) {
 	for role, s := range sequences {
 		if s.Demand() != l.Requests[role].Demand() {

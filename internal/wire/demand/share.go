@@ -133,8 +133,8 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, timeSlice int64) Share 
 	d := newDivision(c, a, timeSlice)
 	d.grant(claims)
 	if d.othersWaitAbove(priority) {
-		// Another proxy Pod has waiting requests of a higher priority. Any slots or engine time that this Pod's higher
-		// priorities leave unused belong to that Pod.
+		// Another proxy Pod has waiting requests of a higher priority. That Pod gets any slots or engine time that this
+		// Pod's higher-priority requests leave unused.
 		return c.spread(0)
 	}
 	return d.leftByOthers
@@ -154,8 +154,9 @@ func (a *BackendAdvice) FirstChoice(c *Capacity, timeSlice int64) []int {
 }
 
 // shareByRequests returns this proxy Pod's number of slots under max-min fairness without priorities, given the request
-// counts of the other Pods. Releases without slot claims use this rule, so all proxy Pods follow it while a Pod of such
-// a release is involved. Because the counts are smoothed, each is taken at the lowest value that it can represent.
+// counts of the other Pods. Gangway releases that do not support slot claims use this rule, so all proxy Pods follow it
+// while a Pod of such a release is involved. The reported counts are smoothed, so each is treated as the lowest actual
+// count that it can stand for.
 func shareByRequests(slots int, others []int) int {
 	// roundingError keeps a floating-point result that is just above a whole number from being rounded up.
 	const roundingError = 1e-9

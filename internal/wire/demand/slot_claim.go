@@ -17,9 +17,9 @@ type Claim struct {
 	// responded for an unusually long time. Requests that are stuck on that server cannot use the slots of other
 	// servers.
 	Server uint64 `json:"server,omitempty,string"`
-	// Fillable is how many of the Slots the requests can fill while some of them wait because the servers already have
-	// enough prompts to process. It is 0 if no request waits for that reason. Releases before 0.6.0 neither send nor
-	// forward it, and divide the slots without it.
+	// Fillable applies while requests wait because the servers already have enough prompts to process. It is how many
+	// of the Slots the requests can fill during that time. It is 0 if no request waits for that reason. Releases before
+	// 0.6.0 neither send nor forward it, and divide the slots without it.
 	Fillable int `json:"fillable,omitempty"`
 }
 
@@ -45,7 +45,7 @@ func (c *Claim) add(other Claim) {
 // if claims is nil.
 //
 // If too many claims are tied to specific servers, the last ones become claims for any server. If there are too many
-// priorities, the lowest priorities are merged into the lowest one.
+// priorities, the claims with the lowest priorities are merged into one claim, which gets the very lowest priority.
 func MergeSlotClaims(claims []Claim) []Claim {
 	claims = addEqualClaims(slices.Clone(claims))
 	forOneServer := 0

@@ -6,8 +6,8 @@ const (
 	// detectionIntervals sets how quickly a smoothed count follows a change. If the samples exceed the count's
 	// tolerance by as much as the expected noise, the count adopts the new value after this many Intervals.
 	detectionIntervals = 4
-	// constantSamples is the number of consecutive samples near the same whole number after which a level adopts that
-	// number, however small the change.
+	// constantSamples lets a smoothed count follow even a small change. After this many consecutive samples near the
+	// same whole number, the count adopts that number.
 	constantSamples = 15
 	// rateSamples is the approximate number of samples over which the rate of finished requests is averaged.
 	rateSamples = 10
@@ -26,8 +26,8 @@ type Sample struct {
 type Smoother struct {
 	open, waiting, turnedAway level
 	finished                  float64
-	// levels contains the smoothed counts on which reported is based. reported is updated only when these counts
-	// change.
+	// The levels field holds the smoothed counts from which the reported field was computed. The reported field is
+	// updated only when these counts change.
 	levels, reported Requests
 }
 
@@ -56,7 +56,8 @@ type level struct {
 	value int
 	// above and below are the accumulated upward and downward deviations.
 	above, below float64
-	// same is the number of consecutive samples that were close to the whole number in constant.
+	// The constant field is a whole number, and the same field counts the consecutive samples that were close to that
+	// number.
 	constant, same int
 }
 
@@ -64,8 +65,9 @@ type level struct {
 func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 
 func (l *level) add(sample float64) int {
-	// The number of requests from independent clients varies by about its square root. For a long backlog, that is far
-	// less than the tolerance, and the autoscaler must quickly see whether such a backlog is growing or shrinking.
+	// The number of requests from independent clients fluctuates by about the square root of that number. For a long
+	// backlog, this noise is far less than the tolerance. The smaller of the two is used, because the autoscaler must
+	// quickly see whether such a backlog is growing or shrinking.
 	noise := math.Sqrt(float64(max(1, l.value)))
 	difference, slack := sample-float64(l.value), min(noise, tolerance(l.value))
 	l.above, l.below = max(0, l.above+difference-slack), max(0, l.below-difference-slack)
@@ -88,8 +90,8 @@ type SlotClaimSmoother struct {
 
 // Add records the mean number of slots that were needed in the last Interval, and returns how many slots to claim.
 //
-// While slots are scarce, every slot that is claimed needlessly stays empty although requests are waiting. In that case
-// the claim also follows a small change as soon as two samples show it, and is rounded down.
+// While slots are scarce, a slot that is claimed needlessly stays empty although requests are waiting. So if scarce is
+// true, the claimed number is rounded down, and it follows even a small change as soon as two samples show that change.
 func (s *SlotClaimSmoother) Add(sample float64, scarce bool) int {
 	// A client that sends requests one after another leaves short gaps between them, but still needs a whole slot.
 	const gaps = 0.2

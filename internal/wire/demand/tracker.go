@@ -20,7 +20,7 @@ type Tracker struct {
 	// since is when the model's idle time began. While hasServed is false, it is when the LoadTime period began.
 	since     time.Time
 	hasServed bool
-	// divertedUntil is when the last diverted request stops counting as demand to swap the model in.
+	// divertedUntil is when the last diverted request (see Divert) stops counting as demand to swap the model in.
 	divertedUntil time.Time
 	status        Status
 }

@@ -6,7 +6,8 @@ import (
 )
 
 // Use describes how a model with yieldSeconds is being used, so that the control plane can decide on model swaps. A
-// proxy Pod reports it in addition to the model's state, except in earlier releases. Its values are stored in Leases.
+// proxy Pod reports it in addition to the model's state, although Pods of earlier releases do not. Its values are
+// stored in Leases.
 type Use string
 
 // These are the values of Use.
@@ -33,8 +34,8 @@ func (u Use) NeedsServer() bool { return u == Wanted || u == Diverted }
 // UseKey returns the key under which a proxy Pod reports a model's Use, in the same map as the states of models.
 func UseKey(model string) string { return "use:" + model }
 
-// Since formats a Use and its time for a report. t is when requests began to wait, or when the last request ended. If t
-// is zero, because the Use has no such time, it is omitted.
+// Since formats a Use and its time for a report. t is when requests began to wait, or when the last request ended. For
+// a Use that has no such time, t is zero and is omitted.
 func (u Use) Since(t time.Time) string {
 	if t.IsZero() {
 		return string(u)

@@ -93,7 +93,7 @@ func parseKey(text []byte) (key jose.JSONWebKey, ok bool) {
 
 // String returns the keys as a JSON Web Key Set, which Parse can read.
 func (s Set) String() string {
-	text, _ := json.Marshal(jose.JSONWebKeySet{Keys: s}) // Parse keeps only keys that can be encoded.
+	text, _ := json.Marshal(jose.JSONWebKeySet{Keys: s}) // The error can be ignored, because Parse keeps only keys that can be encoded.
 	return string(text)
 }
 

@@ -61,8 +61,8 @@ type Directory struct {
 
 // entry describes which servers can get the requests for one model name.
 type entry struct {
-	// servers can get requests that use the name directly, and forAlias can get requests for an alias that resolves to
-	// the name.
+	// The servers field holds the servers that can get requests that use the name directly. forAlias holds the servers
+	// that can get requests for an alias that resolves to the name.
 	servers, forAlias *Subset
 	// isModel is true if the name refers to the base model and not to an adapter, so that any other name of the base
 	// model is equivalent.

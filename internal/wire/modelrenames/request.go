@@ -8,8 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 )
 
-// RenameOutsideBody replaces the model name from with to in the request's model header and in its "model" query
-// parameter.
+// RenameOutsideBody renames a model in the request's model header and in its "model" query parameter. The from argument
+// is the old name, and the to argument is the new one.
 func RenameOutsideBody(r *http.Request, from, to string) {
 	if r.Header.Get(modelrouting.Header) == from {
 		r.Header.Set(modelrouting.Header, to)

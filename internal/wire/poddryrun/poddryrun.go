@@ -15,7 +15,7 @@ const (
 	Hidden = hiddenPrefix + " in this namespace; the object's status will show the reason"
 )
 
-// IsTimeout reports whether the detail of a warning is Timeout.
+// IsTimeout reports whether the detail of a warning says that the Pod dry run took too long (see Timeout).
 func IsTimeout(detail string) bool { return strings.HasPrefix(detail, timeoutPrefix) }
 
 // IsHidden reports whether the detail of a warning is Hidden.

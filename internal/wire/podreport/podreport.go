@@ -19,8 +19,9 @@ const (
 	// AnnotationServedUntil is the Pod annotation with the time after which the Pod should get no new requests. A Pod
 	// that has this annotation is being drained.
 	AnnotationServedUntil = "gangway.dev/served-until"
-	// AnnotationStandby marks an entry Pod that works, but whose node is being terminated while a replacement serves. The Gateway
-	// treats it as a draining server. The annotation stores the value that the Pod's serving label would have.
+	// AnnotationStandby marks a working entry Pod whose node is being terminated, while a replacement serves instead.
+	// The Gateway treats the Pod as a draining server. The annotation stores the value that the Pod's serving label
+	// would have.
 	AnnotationStandby = "gangway.dev/standby"
 	// Renewal is how often Report.Time is refreshed.
 	Renewal = 10 * time.Second

@@ -12,9 +12,10 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
 
-// A Report is stored in an annotation, because an HTTPRoute's status has no field for it. Gangway 0.3.0 knows only the
-// condition's message, so the message repeats the Report, which lets that release run alongside this one. Current
-// readers do not need the copy, so a later release can write a human-readable message instead.
+// A Report is stored in an annotation, because an HTTPRoute's status has no field for it. The message of the
+// ConditionType condition repeats the Report, because Gangway 0.3.0 knows only that message. This lets that release run
+// alongside this one. Current readers do not need the copy, so a later release can write a human-readable message
+// instead.
 const (
 	// ConditionType is the condition that an HTTPRoute has while Gangway's own data plane serves it.
 	ConditionType = "gangway.dev/Servers"

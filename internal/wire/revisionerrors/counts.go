@@ -22,11 +22,12 @@ func (c Counts) minus(other Counts) Counts {
 	return Counts{max(0, c.Requests-other.Requests), max(0, c.Contradictions-other.Contradictions)}
 }
 
-// chance returns the probability that a looks this much worse than b although both fail equally often, or 1 if a is not
-// worse by minFactor. It is the only statistical test in this package.
+// chance returns the probability that the counts in a would look this much worse than the counts in b if both sides
+// failed equally often. It returns 1 unless a's failure rate is at least minFactor times b's. It is the only
+// statistical test in this package.
 //
-// The result is the first term of Fisher's exact test. Beyond minFactor, the other terms together are smaller than the
-// first.
+// The result is the first term of Fisher's exact test. When the rates differ by more than minFactor, the other terms
+// together are smaller than the first.
 func chance(a, b Counts) float64 {
 	if a.Contradictions == 0 || b.Requests == 0 || a.rate() < minFactor*b.rate() {
 		return 1
@@ -69,8 +70,8 @@ func (s Sample) hasFailedOnBothVersions() bool {
 	return s.FailedOnBoth > 0 || s.New.Contradictions > 0 && s.Old.Contradictions > 0
 }
 
-// repeats returns a Sample that contains only each revision's repeated failures: its Contradictions (requests that
-// failed there and then succeeded on another Pod) minus the first.
+// repeats returns a Sample that contains only each revision's repeated failures, which are all of its Contradictions
+// except the first. Contradictions counts the requests that failed on the revision and then succeeded on another Pod.
 func (s Sample) repeats() Sample {
 	return Sample{New: Counts{Contradictions: max(0, s.New.Contradictions-1)}, Old: Counts{Contradictions: max(0, s.Old.Contradictions-1)}}
 }

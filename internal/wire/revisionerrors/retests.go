@@ -2,13 +2,14 @@ package revisionerrors
 
 import "time"
 
-// A new Pod gets only part of the traffic, so the failures of a client with few requests can take minutes to add up to
-// a verdict, and the rollout does not wait that long. So if the new revision has failed a client's request and has
-// never served one of that kind, the client's next requests of that kind are sent to the new revision as retests.
+// A new Pod gets only part of the traffic. If a client sends few requests, its failures can therefore take minutes to
+// prove that the new revision fails requests, and the rollout does not wait that long. Retests speed this up. If the
+// new revision has failed a client's request and has never served one of that kind, the client's next requests of that
+// kind are sent to the new revision.
 
 const (
-	// maxRetests limits the retests for one client and kind of request, which bounds the cost of failures that never
-	// lead to a verdict. A verdict usually needs five to eight.
+	// maxRetests limits the retests for one client and kind of request. This bounds the cost of failures that never
+	// lead to a verdict on the new revision. A verdict usually needs five to eight retests.
 	maxRetests = 2 * minFailures
 	// retestInterval is the minimum time between two retests. It keeps a busy client from turning a brief glitch into
 	// many failures.
@@ -24,8 +25,8 @@ type retest struct {
 	next time.Time
 }
 
-// retests tracks which requests to send to the new revision deliberately, to confirm a failure. It has an entry for
-// each client and kind of request with a result that starts or rules out retests.
+// retests tracks which requests to send to the new revision deliberately, to confirm a failure. A pair of a client and
+// a kind of request gets an entry once it has a result that starts such retests or rules them out.
 type retests struct {
 	all map[clientAndKind]retest
 	// open is the number of entries that have retests left.

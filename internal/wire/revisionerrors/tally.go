@@ -36,8 +36,8 @@ type Observation struct {
 	Request
 	// Sample is added to the totals, and to the counts of the request's client and conversation.
 	Sample
-	// OnServers is added to the counts of each server in Servers, which lists the new revision's servers that handled
-	// the request.
+	// Servers lists the new revision's servers that handled the request. OnServers is added to the counts of each of
+	// these servers.
 	OnServers Counts
 	Servers   []ServerID
 	// Status, ClientName and RequestID are set for a request that failed on the new revision and succeeded on the old
@@ -125,12 +125,12 @@ func (t *Tally) expire(now time.Time) {
 	t.periods = slices.DeleteFunc(t.periods, func(p period) bool { return now.Sub(p.began) > Window })
 }
 
-// Report returns the Evidence to send to the control plane. Every change causes a write to the API server, so the
-// result is nil while no request has failed on one Pod and then succeeded on another, and is updated only when a count
-// has changed by more than a tenth.
+// Report returns the Evidence to send to the control plane. The result changes rarely, because every change causes a
+// write to the API server. It is nil while no request has failed on one Pod and then succeeded on another. It is
+// updated only when a count has changed by more than a tenth.
 //
-// Such a failure on the old revision also starts a report. Otherwise the sum would include only the proxy Pods in which
-// the new revision has had bad luck.
+// Such a failure also starts a report if it happened on the old revision. Otherwise the sum over the proxy Pods would
+// include only the Pods in which the new revision has had bad luck.
 func (t *Tally) Report(now time.Time) *Evidence {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -33,9 +33,9 @@ var Annotations = []string{AnnotationOperatorPaths, AnnotationTransferParams, An
 // gatewayRef.paths or as Rules.Open.
 const AllPaths = "/"
 
-// Filter is the name of the optional filter reference with which a route carries its Rules. The encoded Rules take the
-// place of a policy's name in the reference. No actual filter has this name, so proxy Pods that do not know it serve
-// the route unchanged.
+// Filter is the filter name under which a route carries its Rules to the proxy. The route refers to it like an optional
+// policy filter, with the encoded Rules in place of the policy's name. No filter is registered under this name, so
+// proxy Pods that do not know it serve the route unchanged.
 const Filter = "reach"
 
 // Rules control path access and model naming for one match of a route. The zero value blocks the operator paths. Proxy
@@ -60,7 +60,8 @@ type Rules struct {
 	Fallback string `json:"fallback,omitzero"`
 }
 
-// Encode returns the Rules as JSON. In the ID of a route's filter reference, this text follows Filter and a slash.
+// Encode returns the Rules as JSON. A route carries its Rules in a filter reference whose ID consists of the Filter
+// constant, a slash and this text.
 func (r Rules) Encode() string {
 	text, _ := json.Marshal(r) // Encoding plain values cannot fail.
 	return string(text)

@@ -41,20 +41,20 @@ type Quote struct {
 type Pricing struct {
 	// Model is the model's name, as ModelOf returns it.
 	Model string
-	// InBudget is the price for the budgets of the policy that was passed last. A policy that does not list the model
-	// inherits the price from the wider policies. It never takes a price from a narrower policy, which another team may
-	// control.
+	// InBudget is the price for the budgets of the policy in the latest call of Pass. A policy that does not list the
+	// model inherits the price from the wider policies. It never takes a price from a narrower policy, which another
+	// team may control.
 	InBudget Quote
-	// InUsage is the price for the Gateway's usage records, once all policies have been passed. It is the price under
-	// the first policy that identifies the client. If neither that policy nor a wider one records usage, it is the
-	// price under the first policy that does.
+	// InUsage is the price for the Gateway's usage records, once Pass has been called for all policies. It is the price
+	// under the first policy that identifies the client. If neither that policy nor a wider one records usage, it is
+	// the price under the first policy that records usage.
 	InUsage Quote
 
 	knowsClient, keepsUsage bool
 }
 
-// Pass applies the next, narrower policy. rules is nil if the policy does not record usage, and findsClient is true if
-// the policy identifies the client.
+// Pass updates the prices for the next policy that the request passes through, which has a narrower scope. The rules
+// argument is nil if the policy does not record usage, and findsClient is true if the policy identifies the client.
 func (p *Pricing) Pass(rules *Rules, findsClient bool) {
 	if rules != nil {
 		if own, isListed := rules.Prices.Of(p.Model); isListed {

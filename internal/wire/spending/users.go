@@ -37,7 +37,7 @@ func CheckUserName(name string) error {
 func CanonicalUser(name string) string {
 	trimmed := TrimUser(name)
 	if trimmed == "" || trimmed == OtherUsers {
-		return name // Release 0.7.0 accepted such names, and their usage must not move into the rows that have a special meaning.
+		return name // Keep the name untrimmed. Release 0.7.0 accepted such names, and their usage must not move into the rows for "" and OtherUsers, which have a special meaning.
 	}
 	if !strings.ContainsFunc(trimmed, isUpperASCII) || !isEmailAddress(trimmed) {
 		return trimmed
@@ -70,7 +70,8 @@ func isEmailAddress(name string) bool {
 }
 
 // placeholder matches an unexpanded template, shell or Kubernetes variable. Within a longer name, it matches only forms
-// such as {{USER_ID}}, because a real address can contain braces, and its owner must not escape the user budget.
+// such as {{USER_ID}}. A real address can contain braces, and mistaking it for a placeholder would let its owner escape
+// the user budget.
 var placeholder = regexp.MustCompile(`^(\{\{.*\}\}|\$\{.*\}|\$\(.*\)|\$[A-Z_][A-Z0-9_]*|%[A-Z_][A-Z0-9_]*%)$|\{\{[A-Z]+_[A-Z0-9_]+\}\}`)
 
 // NamesNobody reports whether a name is blank, or is a placeholder that its sender failed to expand, such as

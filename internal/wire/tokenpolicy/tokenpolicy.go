@@ -66,8 +66,9 @@ type Config struct {
 	// AllowedClients lists the only clients that can see and use the policy's routes. It is nil unless the policy is
 	// private.
 	AllowedClients []string `json:"allowedClients,omitzero"`
-	// Barrier makes the Config unreadable for earlier releases, and is set by CloseForEarlierReleases. Their JSON
-	// parser ignores case, so it fails when it decodes this string into the boolean APIKeys.
+	// Barrier makes the Config unreadable for earlier releases of Gangway. CloseForEarlierReleases sets it. The JSON
+	// parser of those releases ignores case, so it tries to decode this string into the boolean APIKeys field, and
+	// fails.
 	Barrier string `json:"APIKEYS,omitempty"`
 
 	// Spending contains the policy's prices and budgets. It is nil unless the policy records usage.

@@ -31,7 +31,8 @@ func (o *Outcome) SchedulingUnits() (units []SchedulingUnit) {
 	first := o.firstReplica(groups)
 	for _, g := range groups {
 		needed, optional := o.splitReplicas(g)
-		// Withholding a replica deletes its Pending Pods, which can be the only record of their revision.
+		// Withholding a replica deletes its Pending Pods, so it must not be withheld if those Pods may be the only
+		// record of their revision.
 		keepsPods := o.MayLoseRevision(g.Group)
 		if len(needed) > 0 {
 			isUrgent := g == first || o.isUrgentGroup(g) || g.HasPod(facts.HasNode) || keepsPods && g.HasPods()
@@ -52,7 +53,7 @@ func (o *Outcome) firstReplica(groups []*Group) *Group {
 	if len(groups) == 0 || slices.ContainsFunc(groups, isKept) {
 		return nil
 	}
-	// Under a quota, the group with the most Pods is the closest to starting.
+	// Prefer the group with the most Pods, because under a quota it is the closest to starting.
 	return slices.MaxFunc(groups, func(a, b *Group) int { return a.ActivePods - b.ActivePods })
 }
 

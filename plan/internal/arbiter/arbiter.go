@@ -79,7 +79,7 @@ type Proposal struct {
 	Recovery *recovery.Output
 	// Move, if not nil, is the role replica that this deletion moves off a node on which it fails to start.
 	Move *badnodemoves.Entry
-	// For lists the groups for which a Withhold keeps the nodes free.
+	// For lists the groups for which a proposal with the verb Withhold keeps the nodes free.
 	For []string
 
 	// isFree is true if the proposal passed the gates at no cost to a budget, because its ServingGroup or role replica
@@ -97,9 +97,9 @@ func (p *Proposal) unit() *target.Unit {
 // Proposer returns proposals, based on the Outcome of the proposals that were decided earlier.
 type Proposer func(*Outcome) []Proposal
 
-// Decide runs each proposer in order, and accepts or postpones its proposals. The forced proposers, such as scaling and
-// recovery, run before the chosen ones, so that the budgets count only the replicas that scaling and failures have
-// left.
+// Decide runs each proposer in order, and accepts or postpones its proposals. The proposers in the forced list, such as
+// scaling and recovery, run before the proposers in the chosen list. The budgets therefore count only the replicas that
+// remain after scaling and failures.
 func Decide(t *target.Model, forced, chosen []Proposer) *Outcome {
 	o := newOutcome(t)
 	o.rule(forced, func(p *Proposal) bool { return p.Hung == nil || admitHang(o, p) })

@@ -16,8 +16,8 @@ type capacity struct {
 	// inUse contains the groups that are serving, have only just failed a probe, or receive requests. Deleting such a
 	// group uses up the rollout budget, whereas deleting any other group is free.
 	inUse map[*Group]bool
-	// doomed contains the role replicas that are about to be deleted, and uncounted contains the replicas that cannot
-	// be relied on. Neither kind counts toward a budget.
+	// The doomed map contains the role replicas that are about to be deleted, and the uncounted map contains the
+	// replicas that cannot be relied on. Neither kind counts toward a budget.
 	doomed, uncounted map[*state.Replica]bool
 	// isDown is true if no group is serving, and no group is within the grace period for a failed probe.
 	isDown bool
@@ -37,7 +37,7 @@ func measureCapacity(o *Outcome) capacity {
 	}
 	c.uncounted, c.isDown = o.UncountedReplicas(c.doomed), len(c.inUse) == 0
 	// If the spec has no replicas of the role that receives requests, no new group would ever take over the requests
-	// from an old group. Receiving requests must not protect the old group then.
+	// from an old group. In that case, an old group must not be protected merely because it receives requests.
 	wantsRequests := c.isDown || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
 	for _, r := range o.RequestTargets() {
 		if g := o.Group(r.Group.Ordinal); wantsRequests && !g.HalfReplaced {
@@ -50,8 +50,8 @@ func measureCapacity(o *Outcome) capacity {
 // isUnreliable reports whether a role replica is excluded from all budgets, even if all of its Pods are Ready.
 func (c *capacity) isUnreliable(r *state.Replica) bool { return c.doomed[r] || c.uncounted[r] }
 
-// servesWithout reports whether a group's reliable role replicas are enough for it to serve without the replica lost,
-// which may be nil.
+// servesWithout reports whether a group's reliable role replicas are enough for it to serve, even if it loses the
+// replica in the lost argument. That argument may be nil.
 func (c *capacity) servesWithout(o *Outcome, g *Group, lost *state.Replica) bool {
 	return o.View.IsServing(g.Observed, func(r *state.Replica) bool { return r == lost || g.Gone(r) || c.isUnreliable(r) })
 }
@@ -124,28 +124,28 @@ func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget {
 	return newBudget(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
 }
 
-// groupCounts reports whether a group counts toward the rollout budget's minimum. next is the next in-use group that
-// the rollout will replace, or nil.
+// groupCounts reports whether a group counts toward the minimum number of available groups that the rollout budget
+// requires. The next argument is the next in-use group that the rollout will replace, or nil.
 func groupCounts(o *Outcome, c *capacity, g, next *Group) bool {
 	isNew := next != nil && !g.Outdated
 	switch {
 	case !c.inUse[g]:
-		// A group that should have no Pods is trivially available. It makes up for a serving group only if the spec
-		// requires no Pods either.
+		// A group that should have no Pods is trivially available. It can count in place of a serving group only if the
+		// spec requires no Pods either.
 		return o.StaysAvailable(g) && o.HasNoReplicas(o.Update)
 	case g.isBlocked():
 		return false
 	case c.isDown:
-		// The model has nothing but old groups that respond despite failing their probes. These groups count, but a new
-		// group counts only once it really serves.
+		// All that the model has left are old groups that respond despite failing their probes. These groups count
+		// toward the budget's minimum, but a new group counts only once it really serves.
 		return !isNew
 	default:
 		return c.servesWithout(o, g, nil) && (!isNew || canTakeOver(o, c, g, next))
 	}
 }
 
-// canTakeOver reports whether the new, serving group g has enough available role replicas for the rollout to replace
-// the group next. g need not be fully available, because its optional replicas may never fit.
+// canTakeOver reports whether g, a new group that is serving, has enough available role replicas for the rollout to
+// replace another group, the next argument. g need not be fully available, because its optional replicas may never fit.
 func canTakeOver(o *Outcome, c *capacity, g, next *Group) bool {
 	gone := func(r *state.Replica) bool { return g.Gone(r) || c.uncounted[r] }
 	for _, role := range g.Roles {
@@ -157,8 +157,8 @@ func canTakeOver(o *Outcome, c *capacity, g, next *Group) bool {
 		if whole >= min(len(role.Replicas), lost) {
 			continue
 		}
-		// In a full cluster, groups differ in size. It is then enough for the group to use all the nodes that its
-		// predecessor had.
+		// When the cluster is full, groups differ in size. It is then enough for g to use all the nodes that it had
+		// before the rollout replaced it.
 		usesItsNodes := whole >= role.Scheduled() && whole >= g.Reserved(role.Role)
 		if g.Surge || !usesItsNodes {
 			return false

@@ -10,11 +10,12 @@ package arbiter
 // budgetUnit is the state of a desired ServingGroup or role replica in a budget.
 type budgetUnit struct {
 	name string
-	// inUse is true if the group or role replica has loaded the model or receives requests. Any other can be disrupted
-	// for free, so that a broken replica never blocks its own repair.
+	// inUse is true if the group or role replica has loaded the model or receives requests. One that is not in use can
+	// be disrupted without counting against the budget, so that a broken replica never blocks its own repair.
 	inUse bool
-	// counts is true if the group or role replica counts toward the budget's minimum. It can be in use without
-	// counting: if it fails a probe, is being evicted, or is new and cannot take over from an old replica yet.
+	// The counts field is true if the group or role replica counts toward the budget's minimum. One that is in use
+	// still does not count if it fails a probe, is being evicted, or is new and cannot take over from an old replica
+	// yet.
 	counts bool
 }
 
@@ -78,11 +79,11 @@ func (b *budget) leftWithout(i int) int {
 	return b.left
 }
 
-// countOthers returns how many units other than the named one count toward the minimum.
+// countOthers returns how many groups or role replicas other than the named one count toward the budget's minimum.
 func (b *budget) countOthers(name string) int { return b.leftWithout(b.index[name]) }
 
-// waitsFor returns the other groups or role replicas that do not count toward the minimum. The disruption of the named
-// one is waiting for them to recover.
+// waitsFor returns the groups or role replicas that must recover before the named one can be disrupted. These are the
+// other ones that do not count toward the budget's minimum.
 func (b *budget) waitsFor(name string) []string {
 	var names []string
 	for _, u := range b.units {

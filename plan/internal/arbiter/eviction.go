@@ -9,9 +9,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Evict decides whether a Pod may be evicted. The eviction must leave minGroups groups serving, and minRoles available
-// replicas of each role in the Pod's group. spends is true if the eviction takes down a role replica that has loaded
-// the model. refusal explains why the eviction has to wait, and is "" if it is allowed.
+// Evict decides whether a Pod may be evicted. After the eviction, minGroups groups must still be serving, and each role
+// in the Pod's group must have the number of available replicas that minRoles gives for it. The spends result is true
+// if the eviction takes down a role replica that has loaded the model. The refusal result explains why the eviction has
+// to wait, and is "" if the eviction is allowed.
 func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (spends bool, refusal string) {
 	g, victim := m.FindReplica(pod)
 	if victim == nil || isTerminating(victim) {

@@ -33,21 +33,25 @@ var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
 	weightsGate,
 	// The model's scheduler queue does not accept new Pods, so a deleted unit would not come back (Queue).
 	queueGate,
-	// roleCoordination makes this role wait for another one: a role that it depends on has no updated replica yet (Dependency), old
-	// replicas of other roles still depend on its last old replica (Callers), or it is maxSkew ahead of the slowest role (Skew).
+	// The roleCoordination setting makes this role wait for another one. Either a role that it depends on has no
+	// updated replica yet (Dependency), or old replicas of other roles still depend on this role's last old replica
+	// (Callers), or this role is maxSkew ahead of the slowest role (Skew).
 	coordinationGate,
 	// Prefill and decode replicas only work with a partner that has the same weights. The new replica would have no partner
 	// (Partner), or old replicas of the other role still need this one (LastPartner).
 	pairGate,
-	// This is the only unit that serves a recently added model name, and it has not served for minReadySeconds yet (Names).
+	// This is the only group or role replica that serves a recently added model name, and it has not served for
+	// minReadySeconds yet (Names).
 	namesGate,
-	// Replacing the unit would exceed the maxUnavailable of the groups or, for a role replica, of its role (Rollout, or Escalation for
-	// a recovery). This is the usual wait: it ends when the units that were replaced earlier become available.
+	// Replacing the group would exceed the groups' maxUnavailable, or replacing the role replica would exceed its
+	// role's (Rollout, or Escalation for a recovery). This is the usual wait: it ends when the groups or role replicas
+	// that were replaced earlier become available.
 	poolGate,
 	// The group cannot serve without this role replica, and losing the group would exceed the groups' maxUnavailable (GroupBudget).
 	groupGate,
-	// No unit has served with the update revision for minReadySeconds yet, and maxUnavailable + maxSurge units already have it, or
-	// the replica has no nodes and replacing it would not help (Unproven).
+	// No unit has served with the update revision for minReadySeconds yet. Until one has, at most maxUnavailable +
+	// maxSurge units get that revision, and a replica without nodes is not replaced if the rollout would gain nothing
+	// from it (Unproven).
 	unprovenGate,
 	// Kueue has not yet noticed that all Pods of the group's Workload are Ready after the previous step (Readiness).
 	readinessGate,
@@ -64,8 +68,8 @@ const (
 	// WaitLastPartner keeps the last old prefill or decode replica while old replicas of the other role still need it
 	// as their partner.
 	WaitLastPartner action.WaitReason = "LastPartner"
-	// WaitNames keeps an outdated ServingGroup or role replica until it has served for minReadySeconds, if no other
-	// serves one of its model names.
+	// WaitNames keeps an outdated ServingGroup or role replica that is the only one to serve a model name, until it has
+	// served for minReadySeconds.
 	WaitNames action.WaitReason = "Names"
 	// WaitReadiness keeps an outdated role replica until Kueue has noticed that its Workload is Ready.
 	WaitReadiness action.WaitReason = "Readiness"
@@ -189,8 +193,8 @@ func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	case hindrance == target.LastPartner, !k.stopsGroup(p) && k.strandsTooMany(g, r):
 		return WaitLastPartner
 	default:
-		// Report the missing partner as the reason. The role's budget would blame the new replica, although that
-		// replica is Ready and only lacks its partner.
+		// If the role's budget blocks the proposal, report the missing partner as the reason. The budget would blame
+		// the new replica, although that replica is Ready and only lacks its partner.
 		isIdle := func(peer *state.Replica) bool { return peer.Role == r.Role && k.outcome.IsUpdated(peer) }
 		return waitIf(poolGate(k, p) != "" && slices.ContainsFunc(k.outcome.Unpaired(g.Observed, nil), isIdle), WaitPartner)
 	}
@@ -236,7 +240,8 @@ func unprovenGate(k *gatekeeper, p *Proposal) action.WaitReason {
 		isInVain := k.outcome.Unproven.WouldBeSpare(p.Replica) || k.outcome.Unproven.FreesNoNodes(p.Replica)
 		return waitIf(!allowed || isInVain, action.WaitUnproven)
 	}
-	// A group without Pods is due only because the limit for the unproven revision kept it on an older revision.
+	// A group without Pods is due for replacement only because the limit for the unproven revision kept it on an older
+	// revision. Such a group therefore waits.
 	return waitIf(p.Group.ActivePods == 0 || !allowed && !k.blocksRepair(p.Group), action.WaitUnproven)
 }
 
@@ -256,9 +261,9 @@ func waitIf(closed bool, reason action.WaitReason) action.WaitReason {
 	return ""
 }
 
-// isInUse reports whether the proposal's ServingGroup or role replica may be serving requests. If a group receives
-// requests although its probes say that it is not serving, the probes do not show which replicas it can spare, so all
-// of them count as in use.
+// isInUse reports whether the proposal's ServingGroup or role replica may be serving requests. A group can receive
+// requests although its probes say that it is not serving. The probes then do not show which replicas the group can
+// spare, so all of its replicas count as in use.
 func (k *gatekeeper) isInUse(p *Proposal) bool {
 	if p.Replica == nil {
 		return k.inUse[p.Group]

@@ -23,8 +23,9 @@ import (
 // WaitHangs postpones the recovery of a hung engine until earlier recoveries from hangs are complete.
 const WaitHangs action.WaitReason = "Hangs"
 
-// admitHang reports whether the back-off and maxUnavailable allow the recovery of a hung engine now. It records either
-// the recovery or what the recovery waits for, unless the hang is already being handled.
+// admitHang reports whether the back-off and maxUnavailable allow a hung engine to be recovered now. If so, it records
+// the recovery. Otherwise, it records what the recovery waits for. It records nothing if the hang is already being
+// handled.
 func admitHang(o *Outcome, p *Proposal) bool {
 	g, unit := p.Group, ""
 	if p.Replica != nil {

@@ -56,7 +56,7 @@ type Group struct {
 
 	// updatesWhole is true if NewUpdate applies to the whole group rather than to individual role replicas.
 	updatesWhole bool
-	// hasPostponedHang is true if Recovery already contains a wait for a recovery from a hung engine.
+	// hasPostponedHang is true if the Recovery field already records that the recovery from a hung engine has to wait.
 	hasPostponedHang bool
 	// reason is why this plan deletes the whole group, or "". replicas maps each individually deleted role replica to
 	// its reason.
@@ -139,7 +139,7 @@ func (g *Group) LosesReplicas() bool { return g.IsDeleted() || len(g.replicas) >
 // proposals for Pods that do not belong to any group.
 func (o *Outcome) PodDeletions(g *Group) []Proposal { return o.pods[g] }
 
-// IsPrecondition reports whether the deletion of a Pod's group or role replica applies only while that Pod is
+// IsPrecondition reports whether the deletion of a Pod's group or role replica may go ahead only if that Pod is
 // unchanged. Without this precondition, a stale cache could make the plan exceed the budget.
 func (g *Group) IsPrecondition(p *state.Pod) bool { return slices.Contains(g.preconditions, p.Pod) }
 
@@ -188,7 +188,8 @@ func (o *Outcome) GetsPods(g *Group, r *target.Replica) bool {
 	if isDeleted := r.Removing || g.Gone(r.Replica); isDeleted || g.isWithheld(r) {
 		return false
 	}
-	// A new Pod that was created before the old Pods are gone would join a replica that is still draining.
+	// Wait for the old Pods. A new Pod that is created before they are gone would join a replica that is still
+	// draining.
 	drains := slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.Removing && p.DeletionTimestamp == nil })
 	for range r.MissingPods() {
 		awaitsOldPods := drains || r.HasPodsOfOtherTemplate() || g.OldPods

@@ -25,8 +25,8 @@ func (g *Group) isReplaced(r *target.Replica) bool {
 	return g.Reason(r.Replica) == ReasonRollout || g.NewUpdate != nil && r.Update == g.NewUpdate
 }
 
-// strands returns the keys of the prefill or decode replicas whose last reliable partner is r, and that replacing r
-// would therefore leave unable to work.
+// strands returns the keys of the prefill or decode replicas whose last reliable partner is r. Replacing r would leave
+// these replicas unable to work.
 func (k *gatekeeper) strands(g *Group, r *target.Replica) (keys []string) {
 	o := k.outcome
 	if !o.StaysLoaded(g, r.Replica) {
@@ -48,8 +48,8 @@ func (k *gatekeeper) strands(g *Group, r *target.Replica) (keys []string) {
 func (k *gatekeeper) strandsTooMany(g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	others := k.budgets[&other.Pool]
-	// A role with nothing left to replace has no budget. Waiting helps its replicas only if they are about to get
-	// another partner, so compute a budget only in that case.
+	// A role with nothing left to replace has no rollout budget yet. Waiting helps its replicas only if they are about
+	// to get another prefill or decode partner, so compute its budget only in that case.
 	isNewPartner := func(peer *target.Replica) bool { return k.getsUpdate(g, peer) && !peer.AwaitsDependency }
 	if others == nil && slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isNewPartner) {
 		others = roleBudget(k.outcome, &k.capacity, g, other)
@@ -62,8 +62,8 @@ func (k *gatekeeper) getsUpdate(g *Group, r *target.Replica) bool {
 	return (r.Target() == k.outcome.Update || g.isReplaced(r)) && !r.IsSpare()
 }
 
-// takeStranded charges the prefill or decode replicas that an admitted proposal leaves without a partner to their own
-// role's budget.
+// takeStranded handles the prefill or decode replicas that an admitted proposal leaves without a partner. It charges
+// them to the disruption budget of their own role.
 func (k *gatekeeper) takeStranded(p *Proposal) {
 	if p.Replica == nil || p.Group.Split.Other(p.Replica.Pool) == nil {
 		return
@@ -75,11 +75,13 @@ func (k *gatekeeper) takeStranded(p *Proposal) {
 	}
 }
 
-// breaksDeadlock reports whether r must be replaced even though that leaves too many replicas without a partner,
-// because the prefill and decode roles would otherwise wait for each other. This happens if the weights change again
-// during a rollout: the other role has spent its budget on a new replica or depends on r's role, and every replica that
-// could become its partner is still the last partner of some older replicas. The replica that strands the fewest
-// partners is replaced.
+// breaksDeadlock reports whether r must be replaced to end a deadlock between the prefill and decode roles, even though
+// that leaves too many replicas without a partner.
+//
+// The deadlock happens if the weights change again during a rollout. The other role then waits for r's role, because it
+// has spent its budget on a new replica or depends on r's role. But each replica of r's role that could become the
+// needed partner is still the last partner of some older replicas. The replica that is replaced is the one that leaves
+// the fewest replicas without a partner.
 func (k *gatekeeper) breaksDeadlock(g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	if other == nil || !k.strandsTooMany(g, r) {
@@ -111,9 +113,9 @@ func waitsForRole(role *target.Role, other string) bool {
 	return role.Progress != nil && slices.Contains(role.Progress.Missing, other)
 }
 
-// isStranded reports whether an old prefill or decode replica has lost its last partner and will not get a new one.
-// Such a replica is useless, so no budget protects it. It is false while the model is down, because decode servers then
-// receive requests even without a partner.
+// isStranded reports whether an old prefill or decode replica has lost its last partner in the other role, and will not
+// get a new one. Such a replica is useless, so no disruption budget protects it. The result is false while the model is
+// down, because decode servers then receive requests even without a partner.
 func (c *capacity) isStranded(o *Outcome, g *Group, r *target.Replica) bool {
 	other := g.Split.Other(r.Pool)
 	if other == nil || c.isDown {

@@ -24,8 +24,8 @@ func (o *Outcome) replace(p *Proposal) {
 	if keepsPods {
 		return
 	}
-	// The cache may be stale. If a group or role replica is deleted at no cost to the budget, the deletion therefore
-	// requires that its unready Pods are unchanged.
+	// The cache may be stale. So if deleting a group or role replica costs the disruption budget nothing, the deletion
+	// has the precondition that its unready Pods are unchanged.
 	switch {
 	case p.isFree && r == nil:
 		g.preconditions = fewestUnreadyPods(o.View, g)
@@ -43,7 +43,8 @@ func (o *Outcome) recordReplacement(g *Group) {
 	}
 	g.Replacement = &workloadv1alpha1.ReplacementStatus{Revision: o.Update.Name, Time: o.timestamp(), ScheduledReplicas: map[string]int32{}}
 	for _, role := range g.Roles {
-		// If the previous step's Pods were never scheduled, their reserved nodes carry over to this step.
+		// If the Pods from the group's previous rollout step were never scheduled, the nodes that were reserved for
+		// them carry over to this step.
 		if n := max(role.Scheduled(), g.Reserved(role.Role)); n > 0 {
 			g.Replacement.ScheduledReplicas[role.Role] = int32(n)
 		}
@@ -52,8 +53,8 @@ func (o *Outcome) recordReplacement(g *Group) {
 
 func (o *Outcome) timestamp() metav1.Time { return metav1.NewTime(o.Clock.Now.Truncate(time.Second)) }
 
-// unreadyPods returns one unready Pod from each of the given role replicas that could become available without new
-// Pods.
+// unreadyPods returns one unready Pod for each of the given role replicas. It covers only the replicas that could
+// become available without new Pods.
 func (g *Group) unreadyPods(replicas ...*state.Replica) (unready []*corev1.Pod) {
 	for _, r := range replicas {
 		if p := r.UnreadyPod(); p != nil && r.Complete && !g.Gone(r) {

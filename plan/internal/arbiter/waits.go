@@ -232,8 +232,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 	return waits
 }
 
-// graceWaits returns a WaitProbeGrace for each role replica that has only just failed a probe, if its replacement or
-// its group's replacement is waiting for a budget.
+// graceWaits returns a WaitProbeGrace for each role replica that has only just failed a probe, if the rollout is
+// waiting for a budget before it can replace that role replica or its group.
 func (o *Outcome) graceWaits(g *Group) (waits []action.Wait) {
 	groupWaits := !g.Serving && g.WaitOf(&g.Unit) == action.WaitRollout
 	for r := range g.WantedReplicas() {

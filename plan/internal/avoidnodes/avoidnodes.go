@@ -24,8 +24,9 @@ const (
 	annotation = "gangway.dev/avoided-nodes"
 	// maxWeight is the highest weight that the API server allows for a preferred scheduling term.
 	maxWeight = 100
-	// volcanoTerms is the number of preferred terms to add for Volcano. Volcano doubles each weight, so they give 1,000
-	// points. Its binpack plugin gives at most that many points when its weight is 10.
+	// volcanoTerms is the number of preferred scheduling terms to add for Volcano. Volcano doubles each weight, so
+	// these terms give a node 1,000 points in total. That is the highest score that Volcano's binpack plugin gives when
+	// the plugin's weight is 10.
 	volcanoTerms = 5
 )
 

@@ -42,8 +42,8 @@ func New(list []workloadv1alpha1.RecoveryStatus) Records {
 	return rs
 }
 
-// NotBefore returns when the back-off for a role replica, or for the group if unit is "", ends. It returns the zero
-// time if there has been no recovery.
+// NotBefore returns when the back-off ends for the role replica that unit names, or for the group if unit is "". It
+// returns the zero time if there has been no recovery.
 func (rs Records) NotBefore(unit string) time.Time {
 	r, ok := rs[unit]
 	if !ok || r.Count == 0 {

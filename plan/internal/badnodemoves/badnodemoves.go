@@ -128,8 +128,8 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 	}
 }
 
-// decideByCapacity continues decide for a replica that matches another node. The outcome depends on whether the other
-// nodes have capacity for it.
+// decideByCapacity is the part of the decide method that handles a replica for which another suitable node exists. The
+// outcome depends on whether the other nodes have capacity for the replica.
 func (e *Entry) decideByCapacity(m *target.Model) {
 	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, moveroom.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
 	e.Record.State = ""
@@ -151,8 +151,8 @@ func (e *Entry) decideByCapacity(m *target.Model) {
 	}
 }
 
-// losesNodesAnyway reports whether the failed Pod has terminated, and its recovery would delete the same Pods as a
-// move. A move then needs no capacity check.
+// losesNodesAnyway reports whether the failed Pod has terminated and its recovery would delete the same Pods as a move
+// to another node. In that case, the move needs no capacity check.
 func (e *Entry) losesNodesAnyway(m *target.Model) bool {
 	return e.Failure.Pod.IsFinished() && (len(e.Replica.Pods) == 1 || m.Spec.RecoveryPolicy != workloadv1alpha1.RecoverNone)
 }

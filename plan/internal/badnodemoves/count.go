@@ -74,7 +74,7 @@ func failuresOf(m *target.Model, r *target.Replica) []swapstartup.EngineFailure 
 	return failures
 }
 
-// count adds the failures that began after the last counted failure on the same node had ended. Two Pods that fail
+// count counts each failure that began after the last counted failure on the same node had ended. Two Pods that fail
 // together on one node therefore count once.
 func (e *Entry) count(failures []swapstartup.EngineFailure, countsFrom time.Time) {
 	nodes := e.Record.Nodes

@@ -171,8 +171,8 @@ func (l *Ledger) Records() (records []workloadv1alpha1.FailedStartsStatus) {
 	return records
 }
 
-// AvoidNodes makes a new Pod avoid the nodes that the model's replicas were recently moved off, or are about to leave
-// for a replacement. The nodes that its own replica r has left are avoided most strongly.
+// AvoidNodes makes a new Pod of replica r avoid the nodes that the model's replicas were recently moved off, or will
+// leave once they have a replacement replica. The nodes that r itself has left are avoided most strongly.
 func (l *Ledger) AvoidNodes(pod *corev1.Pod, r *target.Replica) {
 	var own []workloadv1alpha1.MoveStatus
 	others := slices.Clone(l.Avoided)

@@ -70,8 +70,8 @@ func (e *Entry) moveToReplacement(m *target.Model) (move workloadv1alpha1.MoveSt
 	return newMove(node, lastExitOn(node, r), m.Clock.Now), true
 }
 
-// supersededReplica returns the role replica that a record refers to if a replacement has taken over that replica's or
-// its group's position. Otherwise it returns nil.
+// supersededReplica returns the role replica that a record refers to, but only if a replacement has taken over the
+// position of that replica or of its group. Otherwise it returns nil.
 func supersededReplica(m *target.Model, record *workloadv1alpha1.FailedStartsStatus) *state.Replica {
 	ordinal, _ := names.GroupOrdinal(m.Name, record.Group)
 	i, found := m.Index(ordinal)

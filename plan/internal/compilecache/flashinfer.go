@@ -16,13 +16,14 @@ import (
 
 const envFlashInfer = "FLASHINFER_WORKSPACE_BASE"
 
-// hasEmptyWorkspace matches vLLM 0.32 or later and SGLang 1.0 or later. Some older images contain downloaded kernels in
-// FlashInfer's default workspace, which another workspace would hide.
+// hasEmptyWorkspace matches the image names of vLLM 0.32 or later and SGLang 1.0 or later. Some older images contain
+// downloaded kernels in FlashInfer's default workspace. Moving the workspace would hide those kernels.
 var hasEmptyWorkspace = regexp.MustCompile(`/(vllm-openai:v(0\.(3[2-9]|[4-9]\d|\d{3})|[1-9]\d*)|sglang:v[1-9]\d*)\.`)
 
 // keepFlashInferKernels moves FlashInfer's workspace next to Triton's cache.
 func keepFlashInferKernels(pod *corev1.PodSpec, c *corev1.Container, model string) {
-	// A user who has moved Triton's cache may have a volume with noexec, from which FlashInfer could not load kernels either.
+	// Stop if the user has moved Triton's cache. Such a user may have a volume that is mounted with noexec, from which
+	// FlashInfer could not load kernels either.
 	triton := valueOf(c, "TRITON_CACHE_DIR")
 	if !strings.HasPrefix(triton, weightsmount.CacheFolder(pod, c, model)+"/") || !outlivesPod(pod, c, weightsmount.CachesPath) {
 		return

@@ -25,8 +25,8 @@ const (
 	// environment variable, the annotation holds only the image-specific suffix.
 	annotationWorkspace = "gangway.dev/flashinfer-workspace"
 	workspaceField      = "metadata.annotations['" + annotationWorkspace + "']"
-	// envWorkspaceEnd receives the annotation's value if the workspace path refers to another variable, because the
-	// kubelet does not expand variables in an annotation.
+	// envWorkspaceEnd is the environment variable that receives the annotation's value if the workspace path refers to
+	// another variable. It is needed because the kubelet does not expand variables in an annotation.
 	envWorkspaceEnd = "GANGWAY_FLASHINFER_WORKSPACE"
 )
 

@@ -15,9 +15,9 @@ import (
 // become free.
 const ReasonReplacement = modelinfo.RemovalReasonReplacement
 
-// isDrained reports whether a Pod must leave a cordoned or deleted node, because its eviction was rejected recently, or
-// because recorded (the node in status.standIns) is its node. That record lets a replacement replica keep loading after
-// kubectl drain times out.
+// isDrained reports whether a Pod must leave a cordoned or deleted node. The Pod must leave if its eviction was
+// rejected recently, or if its node equals the recorded argument, which is the node in status.standIns. That record
+// lets a replacement replica keep loading after kubectl drain times out.
 func (m *Model) isDrained(p *state.Pod, recorded string) bool {
 	refused := func(d workloadv1alpha1.DrainStatus) bool {
 		return d.Node == p.Spec.NodeName && slices.Contains(d.Refused, p.Name) && m.Clock.Now.Before(d.Time.Add(EvictionTimeout))
@@ -27,9 +27,9 @@ func (m *Model) isDrained(p *state.Pod, recorded string) bool {
 	return mustLeave && (node == nil || nodestate.IsCordoned(node))
 }
 
-// IsDismissed reports whether an earlier plan has begun to delete a group or role replica because another has its
-// position. That happens to the original when its replacement takes over, and to a replacement that is no longer
-// needed.
+// IsDismissed reports whether an earlier plan has begun to delete a group or role replica because another group or
+// replica occupies its position. That happens to the original when its replacement takes over, and to a replacement
+// that is no longer needed.
 func (m *Model) IsDismissed(name UnitName) bool {
 	return slices.ContainsFunc(m.Status.Removals, func(r workloadv1alpha1.RemovalStatus) bool {
 		return r.Reason == ReasonReplacement && name == UnitName{r.Group, r.RoleID}
@@ -66,8 +66,8 @@ func inSamePool(a, b workloadv1alpha1.StandInStatus) bool {
 	return a.Group == b.Group && names.RoleOf(a.RoleID) == names.RoleOf(b.RoleID)
 }
 
-// unitServes reports whether the named group is serving, or the named role replica is available, without the replicas
-// that gone selects.
+// unitServes reports whether the named group is serving, or the named role replica is available. It leaves out the
+// replicas that the gone function selects.
 func (m *Model) unitServes(name UnitName, gone state.Gone) bool {
 	g, replicas := m.FindUnit(name)
 	switch {
@@ -116,9 +116,10 @@ func (m *Model) FindUnit(name UnitName) (*Observed, []*state.Replica) {
 	return g, slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return name.RoleID != "" && r.ID != name.RoleID })
 }
 
-// UncountedReplicas returns the role replicas that may be serving, but do not count toward any minimum. These are
-// replicas that have not been available for minReadySeconds yet, prefill or decode replicas without a partner in a
-// working group, and replicas whose replacement counts instead, because only one of the two will stay.
+// UncountedReplicas returns the role replicas that may be serving, but do not count toward any minimum. There are three
+// kinds. The first have not been available for minReadySeconds yet. The second are prefill or decode replicas that are
+// in a working group but have no partner. The third have a replacement that counts instead, because only one of the two
+// will stay.
 func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Replica]bool {
 	uncounted := map[*state.Replica]bool{}
 	for _, g := range m.View.Groups {

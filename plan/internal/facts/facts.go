@@ -156,8 +156,8 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		r.HungPod = hungPodOf(r)
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
-	// Restore lost revisions only after all recognized Pods were relabeled. Otherwise, a restored revision would
-	// capture Pods that are about to get another revision's labels.
+	// Restore lost revisions only after the Pods that recognizePods has identified were relabeled. Otherwise, a
+	// restored revision would be assigned the Pods that are about to get another revision's labels.
 	m.Recognized = m.recognizePods(strategy)
 	if !m.Recognized {
 		m.History.Restored = m.restoreRevisions()

@@ -35,8 +35,8 @@ func (m *Model) disruptionAfterFailedStarts(r *state.Replica, recorded string) N
 		return NodeDisruption{}
 	}
 	suspects := modelinfo.SuspectedNodes(record.Nodes, m.Status.AvoidedNodes)
-	// The record's state also changes while the replacement starts, or while another replica moves. Keep an existing
-	// replacement in both cases.
+	// An existing replacement does not depend on needsNewReplacement, because the record's state also changes while the
+	// replacement starts, or while another replica moves. The replacement is kept in both cases.
 	hasReplacement := slices.Contains(suspects, recorded) && record.State != workloadv1alpha1.ReasonRevisionUnproven
 	if !hasReplacement && !m.needsNewReplacement(record) {
 		return NodeDisruption{}

@@ -138,7 +138,8 @@ func Count[T any](items []T, is func(T) bool) (n int) {
 	return n
 }
 
-// CountWhole returns the number of available replicas across all roles, excluding the replicas that gone selects.
+// CountWhole returns the number of available replicas across all roles. It does not count the replicas that the gone
+// argument selects.
 func (g *Group) CountWhole(gone state.Gone) int {
 	return Count(g.Replicas, func(r *state.Replica) bool { return r.IsWhole(gone) })
 }

@@ -82,8 +82,8 @@ func (m *Model) IsLoaded(r *state.Replica) bool {
 	return r.Available || m.Clock.IsBefore(m.GraceEnd(r))
 }
 
-// IsGroupLoaded reports whether a group serves without the replicas that gone selects, or would serve if probe failures
-// within ProbeGrace were ignored.
+// IsGroupLoaded reports whether a group serves, or would serve if probe failures within ProbeGrace were ignored. It
+// leaves out the replicas for which the gone function returns true.
 func (m *Model) IsGroupLoaded(g *Observed, gone state.Gone) bool {
 	if m.View.IsServing(g, gone) {
 		return true
@@ -122,8 +122,9 @@ func (m *Model) GraceEnd(r *state.Replica) (end time.Time) {
 }
 
 // isMarkedUnready reports whether a client other than the kubelet has marked a running Pod as not Ready. The
-// condition's timestamp is then not from the kubelet's clock, so it may not show that the Pod has been Ready. The
-// missing reason does show that, because a kubelet always sets a reason for an unready Pod, and never for a Ready one.
+// condition's timestamp is then not from the kubelet's clock, so it may not show that the Pod has been Ready. An empty
+// reason in the condition does show that, because a kubelet always sets a reason for an unready Pod, and never for a
+// Ready one.
 func isMarkedUnready(p *state.Pod) bool {
 	ready := p.Condition(corev1.PodReady)
 	if ready == nil || ready.Reason != "" {

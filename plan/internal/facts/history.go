@@ -69,8 +69,8 @@ func (h *History) Created(name string) time.Time {
 	return time.Time{}
 }
 
-// PreviousReplicas returns a role's replica count from the spec in the previous reconciliation, or math.MaxInt if that
-// is unknown.
+// PreviousReplicas returns the replica count that the spec had for a role in the previous reconciliation, or
+// math.MaxInt if that is unknown.
 func (h *History) PreviousReplicas(role string) int {
 	if old := h.named(h.Update.Name); old != nil {
 		if n, known := revision.RecordedReplicas(old)[role]; known {

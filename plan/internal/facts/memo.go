@@ -23,8 +23,8 @@ type Memo struct {
 	byObject  map[any]*steadyGroup
 }
 
-// basis holds the inputs that a cached group's writes depend on, other than the group's own objects and the choice of
-// Pods that Services and autoscalers select. The Memo is reset when they change.
+// basis holds the inputs that the writes for a cached group depend on. The Memo is reset when these inputs change. They
+// do not include the group's own objects, or the choice of Pods that Services and autoscalers select.
 type basis struct {
 	ms        *workloadv1alpha1.ModelServing
 	revisions sets.Set[*appsv1.ControllerRevision]
@@ -138,8 +138,8 @@ func (m *Memo) forget(ordinal int) {
 
 func (m *Memo) has(g *state.Group) bool { return m != nil && m.byOrdinal[g.Ordinal] != nil }
 
-// Note caches a group if rests is true, meaning that the group is healthy and needs no write. Otherwise, it drops the
-// group from the cache.
+// Note caches a group if the rests argument is true, which means that the group is healthy and needs no write.
+// Otherwise, it drops the group from the cache.
 func (m *Memo) Note(g *Group, rests bool) {
 	if !rests {
 		m.forget(g.Ordinal)

@@ -106,8 +106,9 @@ func (m *Model) disruptionOfPod(p *state.Pod, recorded string) NodeDisruption {
 	}
 }
 
-// isNodeLost reports whether a node has been unreachable for long enough to replace its replicas. A suspected network
-// failure prevents new replacements, but does not cancel an existing replacement for the node recorded.
+// isNodeLost reports whether a node has been unreachable for long enough to replace its replicas. The recorded argument
+// names the node for which a replacement already exists, if any. A suspected network failure prevents new replacements,
+// but does not cancel that existing one.
 func (m *Model) isNodeLost(node *corev1.Node, recorded string) bool {
 	since, isUnreachable := nodestate.UnreachableSince(node)
 	switch {
@@ -137,9 +138,9 @@ func isNodeTerminating(node *corev1.Node) bool {
 }
 
 // isAffectedByTermination reports whether a Pod needs a replacement because its node has a termination notice or is
-// shutting down. It is false for a new Pod that tolerates the taint, and so may have been scheduled after the notice.
-// If the kubelet rejects such Pods, each would otherwise get a replacement, one after another, without a recovery's
-// back-off.
+// shutting down. It is false for a new Pod that tolerates the node's taint, because that Pod may have been scheduled
+// after the notice. Otherwise, if the kubelet rejected such Pods, one after another would get a replacement, without
+// the back-off that a recovery has.
 func isAffectedByTermination(p *state.Pod, node *corev1.Node) bool {
 	return isNodeTerminating(node) && !p.IsFinished() && (p.HasBeenReady() || Repels(node, p.Pod))
 }

@@ -51,8 +51,8 @@ func originOf(r *state.Replica, rev *state.Revision) pairing.Origin {
 	return pairing.Origin{Role: r.Role, Revision: rev.Hash, RoleHash: rev.Template.RoleHashes[r.Role]}
 }
 
-// WouldPair reports whether a prefill and a decode replica, given in either order, would be compatible with the
-// revisions ofA and ofB. A nil revision means the replica's current revision.
+// WouldPair reports whether a prefill and a decode replica, given in either order, would be compatible with each other
+// if a had the revision ofA and b had the revision ofB. A nil revision means the replica's current revision.
 func (m *Model) WouldPair(a *state.Replica, ofA *state.Revision, b *state.Replica, ofB *state.Revision) bool {
 	if m.View.IsFront(a) {
 		return m.pairs.Pairs(originOf(b, ofB), originOf(a, ofA))
@@ -118,8 +118,8 @@ func (m *Model) combinations(g *Observed) iter.Seq2[pairing.Origin, pairing.Orig
 	}
 }
 
-// Unpaired returns the available prefill and decode replicas that have no available partner, once the replicas that
-// gone selects are removed. It returns nil unless IsSplit is true for the group.
+// Unpaired returns the available prefill and decode replicas that have no available partner. A replica for which the
+// gone function returns true does not count as a partner. Unpaired returns nil unless IsSplit is true for the group.
 func (m *Model) Unpaired(g *Observed, gone state.Gone) (unpaired []*state.Replica) {
 	if !m.IsSplit(g) {
 		return nil

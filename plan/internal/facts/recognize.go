@@ -50,16 +50,18 @@ func (m *Model) recognizePods(strategy Strategy) (found bool) {
 // isHash reports whether a string has the format of the hashes that revision.Hash returns.
 var isHash = regexp.MustCompile(`^[4-9bcdf]{1,10}$`).MatchString
 
-// couldBeOf reports whether a Pod's labels are consistent with a revision's template. The Pod's content cannot
-// distinguish a value that was removed from the template from a value that admission has added, but Gangway's template
-// hash can. Once Gangway has taken over a model, all of its hashes are Gangway's.
+// couldBeOf reports whether a Pod's labels are consistent with a revision's template. If a Pod has a value that the
+// template lacks, the Pod's content does not show whether that value was removed from the template or added by
+// admission. Gangway's template hash in the labels does show it. Once Gangway has taken over a model, all of the
+// model's hashes are Gangway's.
 func (m *Model) couldBeOf(r *state.Replica, p *state.Pod, rev *state.Revision) bool {
 	hasOwnHashes := m.Status.PluginsRecorded && isHash(p.Revision()) && isHash(p.RoleHash())
 	return !hasOwnHashes || rev.Matches(r.Role, p.Revision(), p.RoleHash())
 }
 
-// explainsGroup reports whether all replicas in origins were matched to a revision, and the group has every role that
-// those revisions require. Otherwise, assigning the revisions would make the group stop counting as serving.
+// explainsGroup reports whether the revisions in the origins map account for the whole group: all replicas in the map
+// were matched to a revision, and the group has every role that those revisions require. If that is not the case,
+// assigning the revisions would make the group stop counting as serving.
 func (m *Model) explainsGroup(g *state.Group, origins map[*state.Replica]*state.Revision) bool {
 	for _, rev := range origins {
 		if rev == nil || slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {

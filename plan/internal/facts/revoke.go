@@ -12,9 +12,9 @@ import (
 // ReasonRollout is the reason in status.removals for a deletion that is a rollout step.
 const ReasonRollout = "Rollout"
 
-// withoutRevocableSteps cancels the steps of a held rollout that have only begun to drain an old group or role replica.
-// It returns a copy of the ModelServing whose status omits those steps, so that the old replicas are treated normally
-// and receive requests again. It returns nil if there are no such steps.
+// withoutRevocableSteps applies to a held rollout, and cancels the steps that have only begun to drain an old group or
+// role replica. It returns a copy of the ModelServing whose status omits those steps, so that the old replicas are
+// treated normally and receive requests again. It returns nil if there are no such steps.
 func (m *Model) withoutRevocableSteps(strategy Strategy) *workloadv1alpha1.ModelServing {
 	if !m.Held {
 		return nil

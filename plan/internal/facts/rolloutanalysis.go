@@ -39,9 +39,9 @@ func (v podVersion) isAmong(pods podreport.AnalyzedPods) bool {
 	return len(pods) > 0 && pods.Include(labels.Set{names.LabelRevision: v.revision, names.LabelRole: v.role, names.LabelRoleTemplateHash: v.roleHash})
 }
 
-// selectorOf returns a label selector that matches the Pods of versions, but not the Pods of others. A
-// RoleRollingUpdate leaves the Pods of an unchanged role at their earlier revision, so if byRole is true, the selector
-// uses the roles' template hashes.
+// selectorOf returns a label selector that matches the Pods described by the versions argument, but not the Pods
+// described by the others argument. A RoleRollingUpdate leaves the Pods of an unchanged role at their earlier revision,
+// so if byRole is true, the selector uses the roles' template hashes.
 func selectorOf(versions, others []podVersion, byRole bool) string {
 	revisions, roles, roleHashes := sets.New[string](), sets.New[string](), sets.New[string]()
 	for _, v := range versions {
@@ -56,7 +56,8 @@ func selectorOf(versions, others []podVersion, byRole bool) string {
 		return in(names.LabelRevision, revisions)
 	}
 	selector := in(names.LabelRole, roles) + "," + in(names.LabelRoleTemplateHash, roleHashes)
-	// The old template of one role can be equal to the new template of another.
+	// The old template of one role can be equal to the new template of another role, so the selector may also match
+	// other versions. Exclude those by their revision.
 	lookalikes := sets.New[string]()
 	for _, v := range others {
 		if roles.Has(v.role) && roleHashes.Has(v.roleHash) {
@@ -81,7 +82,7 @@ func (m *Model) readRolloutAnalysis(byRole bool) {
 	m.AnalyzedRevisions = m.lastingFailures(failed, outdated, byRole)
 	m.failing, m.Held = podreport.PodsOf(m.AnalyzedRevisions...), rolloutanalysis.FailureOf(m.AnalyzedRevisions, m.Update.Name) != nil
 
-	// Never compare a new version with Pods that fail requests, or those Pods could cause a rollback to be held.
+	// Never compare a new version with Pods that fail requests. Otherwise those Pods could cause a rollback to be held.
 	old := slices.DeleteFunc(outdated, func(v podVersion) bool { return v.isAmong(m.failing) })
 	successors := m.successorsOf(old, byRole)
 	if m.Held || !analyzer.Compares() {

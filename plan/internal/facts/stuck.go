@@ -86,8 +86,8 @@ func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 // hangs is false if the Pod should not be force deleted.
 //
 // If a replacement replica has taken over, Gangway deleted the Pod earlier than Kubernetes would have evicted it. The
-// Pod may still be running, and nothing needs its name, so it gets as much time as it would have had without a
-// replacement.
+// Pod may still be running, and no new Pod needs its name. It therefore gets as much time before the force deletion as
+// it would have had without a replacement.
 func (m *Model) ForceDeletionTime(pod *corev1.Pod) (at time.Time, hangs bool) {
 	at, hangs = recovery.Stuck(pod, m.View.Nodes)
 	node := m.View.Nodes[pod.Spec.NodeName]
@@ -122,8 +122,8 @@ func (s *Stuck) without(pods []*corev1.Pod) []*corev1.Pod {
 }
 
 // withoutGangs removes from a snapshot the deleted gangs that exist only because stuck Pods belong to them. The
-// snapshot must not contain the stuck Pods. A group that has other Pods keeps its name, so its gangs stay in the
-// snapshot.
+// snapshot must not contain the stuck Pods. If a group also has other Pods, it continues under the same name, so its
+// gangs stay in the snapshot.
 func (s *Stuck) withoutGangs(snapshot *state.Snapshot) {
 	if len(s.Pods) == 0 {
 		return

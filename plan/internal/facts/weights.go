@@ -54,8 +54,8 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 	return weights.Decide(in)
 }
 
-// readWeights sets Download. If the update revision has no commit yet, it records the downloaded commit, or sets
-// Interim if the download is not complete.
+// readWeights sets m.Download. If the update revision does not name a commit of the weights yet, it records the
+// downloaded commit. If that download is not complete, it sets m.Interim instead.
 func (m *Model) readWeights(s *state.Snapshot) {
 	m.Download = DecideDownload(s, m.Update.Template, nil, m.Clock.Now)
 	m.Clock.RequeueAt(m.Download.RequeueAt)
@@ -84,9 +84,10 @@ func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
 	return template
 }
 
-// recordedCommit returns a template that already records a commit for update's weights, and the size of those weights.
-// That template is update itself, or else the newest stored template with the same weights. Such revisions must use the
-// same commit, because a role whose template is equal in both keeps its Pods, and so does an in-place update.
+// recordedCommit returns a template that already records a commit for the update template's weights, and the size of
+// those weights. The result is the update template itself, or else the newest stored template with the same weights.
+// Revisions with the same weights must use the same commit, because Pods can carry over from one revision to the other:
+// in a role whose template is the same in both, and in an in-place update.
 func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevision) (known revision.Template, bytes int64) {
 	if update.Commit != "" {
 		return update, recordedBytes(update.Hash, stored)

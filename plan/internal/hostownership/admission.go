@@ -82,12 +82,13 @@ func (h *host) addIfAllowed(c *claimant) {
 	h.admitted = append(h.admitted, c)
 }
 
-// isGuest reports whether the object was admitted by another object. It returns false for objects in the namespace that
-// arrived on the host first.
+// isGuest reports whether another object has admitted this object to the host. It returns false for the objects of the
+// namespace that was the first to use the host.
 func (c *claimant) isGuest() bool { return len(c.Record.AdmittedBy) > 0 }
 
-// isRevoked reports whether an owner that admitted a guest no longer allows the guest's namespace. No other owner can
-// remove the guest, so no model stops serving when an owner is deleted and the host passes to the next object.
+// isRevoked reports whether a host owner that admitted the object as a guest no longer allows the object's namespace.
+// Only an owner that admitted a guest can remove it. As a result, no model stops serving when an owner is deleted and
+// the host passes to the next object.
 func (h *host) isRevoked(c *claimant) bool {
 	return c.isGuest() && slices.ContainsFunc(h.ownersOf(c.Host), func(owner *claimant) bool {
 		return slices.Contains(c.Record.AdmittedBy, owner.UID) && !owner.Allows(c.Namespace)
@@ -95,8 +96,8 @@ func (h *host) isRevoked(c *claimant) bool {
 }
 
 // admittedBy returns the new AdmittedBy of an admitted object, which lists the owners that can revoke its admission.
-// The namespace that arrived first keeps that right even after it has replaced its own objects. A guest that inherits
-// the host cannot remove the objects that are already admitted.
+// The namespace that arrived on the host first keeps that right even after it has replaced its own objects. If a guest
+// (an object that another object admitted) inherits the host, it cannot remove the objects that are already admitted.
 func (h *host) admittedBy(c *claimant) []types.UID {
 	if !c.isGuest() {
 		return nil
@@ -145,9 +146,10 @@ func (h *host) ownersOf(name string) []*claimant {
 	return owners
 }
 
-// ownerOf returns the owner of a host: the first admitted object of the namespace that arrived first, or the first
-// guest if that namespace has left. At least one admitted object must cover the host. After an upgrade, two namespaces
-// can both count as first. The namespace with the narrower host then wins, because that host gets the requests.
+// ownerOf returns the owner of a host: the first admitted object of the namespace that arrived first. If that namespace
+// has left, the owner is the first guest (an object that another object has admitted). At least one admitted object
+// must cover the host. After an upgrade, two namespaces can both count as first. The namespace with the narrower host
+// then wins, because that host gets the requests.
 func (h *host) ownerOf(name string) *claimant {
 	covering := slices.DeleteFunc(slices.Clone(h.admitted), func(m *claimant) bool { return !hostpattern.Covers(m.Host, name) })
 	var first *claimant

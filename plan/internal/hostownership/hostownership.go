@@ -117,7 +117,8 @@ func Allocate(claims []HostClaim, own int) Allocation {
 	h, self := admit(all), all[own]
 	notAllowed := h.permissionConflict(self)
 	if !self.Record.Admitted {
-		// If the host has a default already, report that. Asking the owner for permission would not help a second default.
+		// If this object wants to be the host's default and the host already has one, report that conflict. Asking the
+		// host's owner for permission would not help a second default.
 		if i := slices.IndexFunc(h.admitted, (*claimant).isDefault); i >= 0 && self.isDefault() {
 			return Allocation{Conflict: &Conflict{Taken, h.admitted[i].rank, Default}}
 		}

@@ -78,8 +78,8 @@ func (h *host) conflictOver(self *claimant, name string) *Conflict {
 // candidates returns the admitted objects that compete for a model name, with the strongest first.
 func (h *host) candidates(self *claimant, name string) (candidates []candidate) {
 	for _, m := range h.admitted {
-		// An object on a wider host may have lost to an object that is not among these claims. It would then block the
-		// name forever.
+		// An object on a wider host may have lost a conflict to an object that is not among these claims. If the loser
+		// still counted as a candidate, it would block the name forever.
 		lostElsewhere := m.Refused && m.isWiderThan(self)
 		switch p := m.priorityFor(name); {
 		case p > wanted:
@@ -87,8 +87,8 @@ func (h *host) candidates(self *claimant, name string) (candidates []candidate) 
 		case p == none, lostElsewhere, h.permissionConflict(m) != nil:
 			continue
 		case h.isLeaving(m.Namespace, name):
-			// A single change moved the name between two objects in a namespace, so no plan could record this object as
-			// next in line.
+			// A single change moved the name between two objects in a namespace, so no plan had the chance to record
+			// this object as next in line for the name. Give it that priority anyway.
 			candidates = append(candidates, candidate{m, standby})
 		default:
 			candidates = append(candidates, candidate{m, wanted})
@@ -138,7 +138,8 @@ func (h *host) conflictWithWinners(c candidate, name string, winners []candidate
 }
 
 // wouldHide reports whether c, as the default backend of its host, would receive the requests for another object's
-// model names. Gateways prefer the narrower host, regardless of what its route matches.
+// model names. That can happen because Gateways prefer the more specific hostname, regardless of what its route
+// matches.
 func (c *claimant) wouldHide(other *claimant) bool {
 	names := slices.Concat(other.Record.Models, other.Routed)
 	if other.rank < c.rank && !other.Refused {
@@ -147,8 +148,8 @@ func (c *claimant) wouldHide(other *claimant) bool {
 	return other.isWiderThan(c) && slices.ContainsFunc(names, func(name string) bool { return name != Default })
 }
 
-// leaving returns the model names that an object has removed from its spec but must keep serving. Each of these names
-// has a successor in the same namespace, and no other object serves it yet.
+// leaving returns the model names that an object has removed from its spec but must keep serving. For each of these
+// names, another object in the same namespace is about to take over, but no other object serves the name yet.
 func (h *host) leaving(self *claimant) (names []string) {
 	if self.isDefault() {
 		return nil

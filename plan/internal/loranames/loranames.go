@@ -65,9 +65,9 @@ func AcceptBoth(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts
 }
 
 // KeepHubName puts the model's Hugging Face Hub name back on the command line of a server that uses vLLM's LoRA
-// resolver, as in a model without downloaded weights. Its adapters then do not depend on the plugin. vLLM treats the
-// name as a relative path, so the weights folder is mounted at that path too. This works only if the image's working
-// directory is known, and if the server has no workers in other Pods.
+// resolver, as in a model without downloaded weights. The server's adapters then do not depend on the vLLM plugin that
+// AcceptBoth adds. vLLM treats the name as a relative path, so the weights folder is mounted at that path too. This
+// works only if the image's working directory is known, and if the server has no workers in other Pods.
 func KeepHubName(pod *corev1.PodSpec, model string) {
 	server, c, folder := withResolver(pod)
 	if c == nil || len(c.Command) > 0 || !server.Has("--served-model-name") {

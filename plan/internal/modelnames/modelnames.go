@@ -26,8 +26,8 @@ func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing
 	return &pairing.Revision{Model: modelOf(ms, t), RoleHashes: t.RoleHashes}
 }
 
-// Carrier passes ServedRevisions to package route inside a released API type. That type embeds Carrier, and so does not
-// gain any exported name.
+// Carrier passes ServedRevisions to package route inside a type that is part of the released Go API. That type embeds
+// Carrier, and so does not gain any exported name.
 type Carrier struct{ revisions ServedRevisions }
 
 func (c *Carrier) carried() *ServedRevisions { return &c.revisions }

@@ -76,8 +76,8 @@ type Route struct {
 	// names.
 	Routed        []string
 	RoutedAliases routerules.Aliases
-	// Dropped lists the names in the HTTPRoute or status.host that neither this model's gatewayRef nor another model's
-	// asks for.
+	// Dropped lists the model names that are in the HTTPRoute or in status.host, but that are not requested by the
+	// gatewayRef of this model or of another model.
 	Dropped []string
 	// AwaitsWeights is true while no Pods can be created for the spec, because its weights are not downloaded yet.
 	AwaitsWeights bool
@@ -98,7 +98,7 @@ func (s ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 			stays = s.isRenamed(name, r.Models)
 		case slices.Contains(r.Models, name):
 			if stoodFor != "" && s.awaitsFirstPod(name) {
-				standsFor = name // An alias has become a model name. As an alias of itself, it reaches the old Pods under the name that they know.
+				standsFor = name // A former alias is now a model name. Making it an alias of itself lets its requests reach the old Pods under the name that those Pods know.
 			}
 		case slices.Contains(r.Aliases, name), stoodFor == name:
 			standsFor = r.Models[0]
@@ -126,9 +126,9 @@ func (s ServedRevisions) earlierThatHaveServed() []servedRevision {
 	return proven
 }
 
-// isRenamed reports whether an earlier revision serves a dropped name instead of one of the new names in models.
-// Without the old name, that revision's Pods could not serve any request. In contrast, a name that was simply removed
-// leaves the route at once.
+// isRenamed reports whether a name that the spec has dropped was renamed: an earlier revision serves that name instead
+// of one of the new names in the models argument. Without the old name, that revision's Pods could not serve any
+// request. In contrast, a name that was simply removed leaves the route at once.
 func (s ServedRevisions) isRenamed(dropped string, models []string) bool {
 	return slices.ContainsFunc(s.earlier, func(m servedRevision) bool {
 		isNew := func(model string) bool { return m.MayLack(model, s.newest.Names) && !s.newest.Refuses(model) }

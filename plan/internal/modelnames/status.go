@@ -27,8 +27,9 @@ func (s ServedRevisions) Split(routed []string) *workloadv1alpha1.NameSplitStatu
 	return &split
 }
 
-// FindUnserved returns a message about the first routed name that no wanted replica serves or, failing that, that no
-// available replica serves. It returns "" if there is no such name.
+// FindUnserved returns a message about the first routed name that no wanted replica serves. If there is none, the
+// message is about the first routed name that no available replica serves. It returns "" if there is no such name
+// either.
 func (s ServedRevisions) FindUnserved(routed []string, isPaused bool) string {
 	firstUnknown := func(replicas func(servedRevision) int) int {
 		revisions := slices.DeleteFunc(append([]servedRevision{s.newest}, s.earlier...), func(m servedRevision) bool { return replicas(m) == 0 })

@@ -1,16 +1,16 @@
 package podproblem
 
-// The released type status.Problem has no field for Details. It cannot get such a field, because programs compare its
-// values. The two types in this file therefore pass the Details separately. Released types embed them under unexported
-// names.
+// The type status.Problem is part of Gangway's released Go API, and has no field for Details. It cannot get such a
+// field, because programs compare its values. The two types in this file therefore pass the Details separately. Types
+// in the released API embed them under unexported names.
 
 // Collector receives the problems that status.Problems finds, including their Details. The zero value discards them.
 type Collector struct{ byGroup map[string]Problem }
 
 func (c *Collector) collector() *Collector { return c }
 
-// Collect enables the Collector that embedder embeds. It returns the map to which Note then adds problems, keyed by
-// ServingGroup name.
+// Collect enables the Collector that is embedded in its argument. It returns the map to which Note then adds problems,
+// keyed by ServingGroup name.
 func Collect(embedder interface{ collector() *Collector }) map[string]Problem {
 	c := embedder.collector()
 	c.byGroup = map[string]Problem{}
@@ -24,7 +24,8 @@ func Note(c Collector, group string, p Problem) {
 	}
 }
 
-// Carrier passes the Details of a ServingGroup's problem to package explain, inside a released type that embeds it.
+// Carrier passes the Details of a ServingGroup's problem to package explain. A public type embeds it, because that type
+// is part of a released Go API and cannot get a field for the Details.
 type Carrier struct{ carried Details }
 
 // Carry wraps details in a Carrier, from which DetailsOf can read them.

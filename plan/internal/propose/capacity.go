@@ -41,8 +41,9 @@ func findReservation(o *outcome) reservation {
 }
 
 // appliesTo reports whether a role replica must leave the reserved nodes to other replicas. That applies to an optional
-// replica, and to a group that depends on an unproven revision while a group with a proven revision waits. An optional
-// replica that has failed since the reservation began is exempt, because it frees the nodes that it needs.
+// replica. It also applies to a group that depends on an unproven revision while a group with a proven revision waits.
+// An optional replica that has failed since the reservation began is exempt, because its failure frees the nodes that
+// it needs.
 func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
 	if g.ReplacementFor.IsLost || r.ReplacementFor.IsLost {
 		return false // A replacement for a lost group or role replica is a recovery too, so it does not have to yield.
@@ -58,9 +59,9 @@ func (res *reservation) wouldTake(p *state.Pod) bool {
 	return facts.IsUnschedulable(p) || res.freeing && !facts.HasNode(p) && !p.IsTerminating()
 }
 
-// awaitsOwnNodes reports whether, and since when, a group is waiting to get back the nodes that it ran on. The
-// reservation ends at the progress deadline. After a failure, it ends as soon as the recreated Pods turn out not to
-// fit, because the nodes are then lost.
+// awaitsOwnNodes reports whether, and since when, a group is waiting to get back the nodes that it ran on. These nodes
+// stay reserved for it until the progress deadline. After a failure, the reservation ends as soon as the recreated Pods
+// turn out not to fit, because the nodes are then lost.
 func awaitsOwnNodes(o *outcome, g *arbiter.Group) (since time.Time, waits bool) {
 	if !g.Wanted || o.StaysAvailable(g) || freesOnlyLostNodes(o, g) {
 		return since, false

@@ -9,9 +9,10 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A version that fails some requests may still serve most of them, so the rollout replaces it within the budgets for as
-// long as it can. But the budgets can end up waiting for a replica that needs the GPUs of a failing replica, or for
-// surge capacity that a replacement replica is using. This file detects that deadlock.
+// A version that fails some requests may still serve most of them, so the rollout replaces it within the disruption
+// budgets for as long as it can. But this can deadlock. The budgets can end up waiting for a replica that needs the
+// GPUs of a failing replica. They can also wait for surge capacity that a replacement replica is using. This file
+// detects that deadlock.
 
 // firstFailingStep returns the first rollout step that replaces a ServingGroup or role replica which fails requests,
 // along with that group or replica. The second result is nil if there is no such step.

@@ -50,8 +50,8 @@ func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recover
 		if r.Target() != nil {
 			replica.Size = 1 + r.Target().Workers(r.Role)
 		}
-		// A serving group is not recreated because of a late in-place update, since the rollout has already moved on to
-		// other groups.
+		// An in-place update that misses its deadline does not cause a serving group to be recreated, because the
+		// rollout has already moved on to other groups.
 		isSpared := g.Serving && o.RecreatesGroups()
 		isLate := r.Update != nil && !o.Clock.Now.Before(o.UpdateDeadline(r.Update))
 		if isLate && !isSpared {
@@ -83,8 +83,9 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 	return lost
 }
 
-// likeliestDeleted returns the incomplete replicas of a role that most likely lost a Pod to another client's deletion.
-// had is the role's previous status. has is the number of its replicas that are complete now or were evicted.
+// likeliestDeleted returns the incomplete replicas of a role that most likely lost a Pod because another client deleted
+// it. The had argument is the role's previous status. The has argument is the number of its replicas that are complete
+// now or were evicted.
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []incompleteReplica) {
 	var candidates []incompleteReplica
 	var units []recovery.Incomplete

@@ -21,7 +21,7 @@ func recreateForMove(o *outcome, g *arbiter.Group, e *badnodemoves.Entry) propos
 	p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Recovery: &out, Move: e}
 	event, hash := recovery.Event{Reason: workloadv1alpha1.EventRoleRecreating, RoleID: r.ID}, r.Revision
 	records := backoff.New(out.Records)
-	// A serving group is not recreated because of a replica that was added to it.
+	// If the group is serving, do not recreate all of it because of a replica that was added to it.
 	if g.IsDeleted() || o.RecreatesGroups() && !o.IsGroupLoaded(g.Observed, nil) {
 		p.Replica, event, hash = nil, recovery.Event{Reason: workloadv1alpha1.EventGroupRecreating}, o.HashToRecover(g.Group)
 		records.ForgetReplicas()

@@ -249,9 +249,9 @@ func escalation(o *outcome) (all []proposal) {
 	return all
 }
 
-// reserveCapacity keeps the nodes that a rollout or a failure frees for the groups that ran on them. The scheduler
-// would give those nodes to any pending Pod. Replicas that must yield are therefore deleted if they have a competing
-// pending Pod, and get no new Pods.
+// reserveCapacity reserves the nodes that a rollout or a failure frees, so that the groups that ran on them get them
+// back. The scheduler would give those nodes to any pending Pod. Replicas that must yield are therefore deleted if they
+// have a competing pending Pod, and get no new Pods.
 func reserveCapacity(o *outcome) (all []proposal) {
 	res := findReservation(o)
 	if len(res.groups) == 0 {
@@ -269,8 +269,9 @@ func reserveCapacity(o *outcome) (all []proposal) {
 	return all
 }
 
-// additional withholds the model's additional (non-urgent, unscheduled) replicas, so that they do not take GPUs that
-// are being freed for another model. The replicas remain wanted, so every budget counts them as missing.
+// additional proposes to withhold the model's additional replicas, which are the unscheduled replicas that are not
+// urgent. That keeps them from taking GPUs that are being freed for another model. The replicas are still desired, so
+// every budget counts them as missing.
 func additional(o *outcome) (all []proposal) {
 	if !facts.MustWithhold(&o.View.Route) {
 		return nil
@@ -306,8 +307,8 @@ func regroup(o *outcome) (all []proposal) {
 	return all
 }
 
-// reschedule proposes to recreate the role replicas whose unschedulable Pods exclude a node that the model may use
-// again, because a Pod's affinity cannot be changed.
+// reschedule proposes to recreate a role replica if it has an unschedulable Pod that still excludes a node that the
+// model may use again. The replica has to be recreated because a Pod's affinity cannot be changed.
 func reschedule(o *outcome) (all []proposal) {
 	isOutdated := func(p *state.Pod) bool {
 		return facts.IsUnschedulable(p) && avoidnodes.ExcludesOthers(p.Pod, facts.SwapState(&o.View.Route).Excluded())
@@ -323,8 +324,9 @@ func reschedule(o *outcome) (all []proposal) {
 	return all
 }
 
-// quota makes missing Pods wait while replicas with a higher priority for ResourceQuota still lack Pods. After a quota
-// has rejected a Pod, it also proposes to delete one incomplete gang or optional replica that has never been Ready.
+// quota delays the creation of missing Pods while other replicas, which have a higher priority for the ResourceQuota,
+// still lack Pods. After a quota has rejected a Pod, it also proposes to delete one incomplete gang or optional replica
+// that has never been Ready.
 func quota(o *outcome) (all []proposal) {
 	releases := o.QuotaExceeded
 	for _, c := range slices.Backward(outrankedReplicas(o)) {

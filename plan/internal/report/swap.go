@@ -30,8 +30,9 @@ func lacksCapacity(p podproblem.Problem) bool {
 	return slices.Contains(noCapacityReasons, p.Reason) && p.Cause != podproblem.IgnoredByScheduler
 }
 
-// schedulerCheck is the delay before rechecking a group that the scheduler has neither placed nor rejected. Package
-// status requests another plan only for the first group with a problem.
+// schedulerCheck is the delay before rechecking a group that the scheduler has neither placed nor rejected. This
+// recheck is requested separately, because package status requests another plan only for the first group with a
+// problem.
 const schedulerCheck = 3 * time.Second
 
 // AddSwapStatus adds status.turn for a model that uses model swapping (yieldSeconds) and is not scaled to zero. If the
@@ -48,7 +49,7 @@ func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 	in.Base.Turn = &workloadv1alpha1.TurnStatus{Start: analysis.Record, Withheld: o.Withheld, Wanted: wantedReplicas(o)}
 	in.Asleep = new(analysis.Describe(*in.Asleep))
 	if swapstartup.CannotStart(*in.Asleep) != swapstartup.CannotStart(o.Status.Conditions...) {
-		o.Clock.RequeueAt(o.Clock.Now) // Whether the model may scale to zero depends on the reason in the stored status.
+		o.Clock.RequeueAt(o.Clock.Now) // Plan again at once, because the reason in the stored status decides whether the model may scale to zero.
 	}
 }
 
@@ -90,8 +91,8 @@ func hasAllPods(o *arbiter.Outcome, groups []*arbiter.Group) bool {
 }
 
 // startingGroups returns the groups whose startup is analyzed. While a replacement replica lacks capacity, it omits the
-// groups that cannot serve because they lost a node. Those groups neither load the model nor free capacity that it
-// could use, so the replacement counts as the model's first replica.
+// groups that cannot serve because they lost a node. Those groups are not loading the model, and do not free any
+// capacity that the model could use. The replacement therefore counts as the model's first replica.
 func startingGroups(o *arbiter.Outcome, problems map[string]podproblem.Problem) (groups []*arbiter.Group, hasBlockedReplacement bool) {
 	if !replacementLacksCapacity(o, problems) {
 		return o.Groups, false

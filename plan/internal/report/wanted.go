@@ -52,8 +52,9 @@ func ChangesWanted(before, after *workloadv1alpha1.TurnStatus) bool {
 	return before != nil && after != nil && !slices.Equal(before.Wanted, after.Wanted)
 }
 
-// hasReplacement reports whether a replacement replica waits to take over from a role replica or its group. Only the replacement is
-// listed, because the model would otherwise claim capacity for both once the original Pods are evicted.
+// hasReplacement reports whether a replacement replica is waiting to take over from a role replica or its group. In
+// that case, status.turn.wanted lists only the replacement, because the model would otherwise claim capacity for both
+// once the original Pods are evicted.
 func hasReplacement(o *arbiter.Outcome, g *arbiter.Group, r *target.Replica) bool {
 	if len(o.Replacements) == 0 {
 		return false

@@ -25,8 +25,8 @@ type Suspect = workloadv1alpha1.SuspectPod
 // recent Pods are kept.
 const maxDeletedSuspects = 8
 
-// Suspects returns the existing Pods of a revision that fail requests which its other Pods serve. It returns nil once
-// the revision itself is blamed.
+// Suspects returns a revision's existing Pods that fail requests which the revision's other Pods can serve. It returns
+// nil once the revision itself is blamed.
 func Suspects(entries []Entry, revision string) []Suspect {
 	e := entryOf(entries, revision)
 	if e.Failure != nil || e.Suspects == nil {
@@ -57,7 +57,8 @@ func DescribeNodes(s *Suspect) string {
 	return "nodes " + words.Join(s.Nodes)
 }
 
-// noteDeletions moves the suspect Pods that no longer run from all.Pods to all.DeletedPods. all can be nil.
+// noteDeletions moves the suspect Pods that no longer run from all.Pods to all.DeletedPods. A suspect is a new Pod
+// whose failed requests are attributed to the Pod itself and not to its revision. The argument can be nil.
 func (a Analyzer) noteDeletions(all *workloadv1alpha1.Suspects) {
 	if all == nil {
 		return
@@ -85,8 +86,8 @@ func (a Analyzer) runningReplica(key string) []*corev1.Pod {
 }
 
 // record adds the failure that the Gateway reported to an entry that has no failure yet. It blames the revision if the
-// report names no Pod, or if each named Pod replaces an earlier suspect that ran on other nodes. Otherwise it records
-// the named Pods that still run as suspects.
+// report names no Pod, or if each named Pod replaces an earlier suspect that ran on other nodes. Otherwise, the named
+// Pods that are still running are added to the entry's suspects.
 func (a Analyzer) record(e *Entry, verdict *podreport.Failure) {
 	var suspects []Suspect
 	blamesRevision := true
@@ -105,7 +106,8 @@ func (a Analyzer) record(e *Entry, verdict *podreport.Failure) {
 		e.Suspects = cmp.Or(e.Suspects, &workloadv1alpha1.Suspects{})
 		e.Suspects.Pods = append(e.Suspects.Pods, suspects...)
 	}
-	// A later time starts a new comparison, so the suspect's failures do not count against the other Pods.
+	// Moving e.Since forward starts a new comparison, so that the failures of a suspect Pod do not count against the
+	// other Pods.
 	e.Since = metav1.NewTime(time.Unix(max(a.Now.Unix(), e.Since.Unix()+1), 0).UTC())
 }
 

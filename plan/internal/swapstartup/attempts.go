@@ -30,8 +30,11 @@ const lagTime = time.Minute
 
 // countedPods returns the Pods whose failures count toward this startup. It omits Pods that predate an edit or were
 // already failing before this startup, because a broken canary must not fail a model whose good replica is reloading
-// after one crash. Those Pods do count if no other Pod can start, as after an edit that a partition holds back or whose
-// surge does not fit. Otherwise the model would seem to be loading until its deadline.
+// after one crash.
+//
+// Those Pods do count if no other Pod can start, because the model would otherwise seem to be loading until its
+// deadline. For example, no other Pod can start if a partition holds back the edit, or if the rollout's surge does not
+// fit.
 func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.Clock) []*state.Pod {
 	others := slices.DeleteFunc(slices.Clone(o.Pods), func(p *state.Pod) bool {
 		if o.MixesTemplates {

@@ -46,8 +46,8 @@ func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
 			failures = append(failures, run)
 		}
 	}
-	// An engine also exits if it waits too long for another Pod that is unscheduled, pulling its image or downloading
-	// weights.
+	// Report no failures while one of the Pods has never run. An engine also exits if it waits too long for another Pod
+	// that is unscheduled, pulling its image or downloading weights.
 	if len(failures) == 0 || slices.ContainsFunc(pods, hasNeverRun) {
 		return nil
 	}

@@ -131,8 +131,8 @@ func previousRevision(m *Model, g *Group, role string) (previous *state.Revision
 }
 
 // findDependencies sets Callers and Missing in a role's Progress. In a chain of dependencies, only the first changed
-// role waits for the other roles' updated replicas, because those replicas receive no requests from the new version
-// until that role is updated.
+// role waits for the other roles' updated replicas. The reason is that those replicas receive no requests from the new
+// version until the first changed role is updated.
 func findDependencies(m *Model, role *Role, all []*Role) {
 	p, hasChangedCaller := role.Progress, false
 	for _, caller := range all {

@@ -12,9 +12,9 @@ import (
 // replicas get that revision. Scaling can remove all of its Pods, so the status records it, both for the groups and for
 // each role that the rollout replaces.
 
-// findCurrent returns the revision that the rollout is leaving, for a role or, if role is "", for the groups. name is
-// the revision that the status recorded. The Pods' oldest revision is used instead if the recorded revision is unknown,
-// or if it has no Pods while another outdated revision works.
+// findCurrent returns the revision that a role's rollout is leaving. If role is "", it returns the revision that the
+// groups' rollout is leaving. The name argument is the revision that the status recorded. The Pods' oldest revision is
+// used instead if the recorded revision is unknown, or if it has no Pods while another outdated revision works.
 func findCurrent(m *Model, role, name string) *state.Revision {
 	named := m.RevisionNamed(name)
 	if m.WouldFailRequests(role, named) {
@@ -61,7 +61,7 @@ func firstCreated(m *Model, a, b *state.Revision) *state.Revision {
 }
 
 // NextCurrent returns the current revision to record in the new status, for a role or, if role is "", for the groups.
-// That becomes the update revision once the rollout has finished. The result can be nil.
+// Once the rollout has finished, the result is the update revision. The result can be nil.
 func (m *Model) NextCurrent(role string) *state.Revision {
 	if current := m.policies.of(role).current; current == nil || current == m.Update || !m.isRolledOut(role) {
 		return current

@@ -37,8 +37,8 @@ func (m *Model) Divisions(split *workloadv1alpha1.NameSplitStatus) []workloadv1a
 func hasBoth(d workloadv1alpha1.DivisionStatus) bool { return d.Earlier > 0 && d.Update > 0 }
 
 // division counts how many of a role's replicas have the update revision and how many have an earlier revision, and
-// describes how scaling would change that. If role is "", it counts the groups. wanted is their number in the spec,
-// which for a role is per group.
+// describes how scaling would change these counts. If role is "", it counts the groups instead. The wanted argument is
+// the number of groups in the spec or, for a role, the number of its replicas per group.
 func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.NameSplitStatus) workloadv1alpha1.DivisionStatus {
 	d := workloadv1alpha1.DivisionStatus{Role: role, Growth: workloadv1alpha1.GrowthUpdate}
 	if m.Paused {
@@ -69,9 +69,10 @@ func (m *Model) division(role string, wanted int32, split *workloadv1alpha1.Name
 	return d
 }
 
-// minReplicas returns the lowest replica count that keeps one replica for each set of served model names. kinds is the
-// number of distinct templates in use. The result exceeds wanted only if a name has no replica. Renaming a single
-// replica with a surge therefore needs no extra GPU, and neither does raising a partition to stop a rollout.
+// minReplicas returns the lowest replica count that keeps one replica for each set of served model names. The kinds
+// argument is the number of distinct templates in use. The result exceeds the wanted count only if a model name has no
+// replica. Renaming a model that has a single replica and uses a surge therefore needs no extra GPU, and neither does
+// raising a partition to stop a rollout.
 func minReplicas(d workloadv1alpha1.DivisionStatus, wanted, kinds int32, split *workloadv1alpha1.NameSplitStatus) int32 {
 	lacksReplica := len(split.Update) > 0 && d.Update == 0 || len(split.Earlier) > 0 && d.Earlier == 0 && d.Update > 0
 	// During a pause, a scale-down keeps one replica of each template regardless of the partition.

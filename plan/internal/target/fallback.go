@@ -137,9 +137,9 @@ func roleEvidence(f *facts.Model, role string, groups ...*Group) (e evidence) {
 	return e
 }
 
-// groupEvidence summarizes the health of whole groups by revision, and fills in all.older. Unlike a role replica, a
-// group can serve without proving that the update revision works: it can be partly updated, or lack a role that was
-// scaled to zero while unproven.
+// groupEvidence summarizes the health of whole groups by revision, and fills in the older field. Unlike a role replica,
+// a group can serve without proving that the update revision works. The group can be partly updated, or it can lack a
+// role that was scaled to zero while the role's new template was unproven.
 func (all *fallbacks) groupEvidence(m *Model) (e evidence) {
 	for _, g := range m.Groups {
 		if slices.ContainsFunc(g.Replicas, m.FailsRequests) {
@@ -157,7 +157,8 @@ func (all *fallbacks) groupEvidence(m *Model) (e evidence) {
 	if e.loaded != nil || len(all.older) == 0 {
 		return e
 	}
-	// If a probe is misconfigured, groups receive and serve requests even though none of them counts as loaded.
+	// If a probe is misconfigured, groups receive and serve requests even though none of them counts as loaded. So also
+	// consider the groups that receive requests.
 	for _, r := range m.View.RequestTargets(nil) {
 		i, _ := m.Index(r.Group.Ordinal)
 		if origin := m.Groups[i].origin; origin.Outdated && isAlternative(m.Model, "", origin.Own) {
@@ -190,8 +191,8 @@ func RecordedLastServed(f *facts.Model, role string) *state.Revision {
 	return f.RevisionNamed(cmp.Or(roleStatus(f, role).LastServedRevision, f.Status.LastServedRevision))
 }
 
-// recordedFallback returns the fallback revision from the status, or nil if there is no usable one. It keeps the update
-// revision unproven while all older Pods are lost or scaled to zero.
+// recordedFallback returns the fallback revision from the status, or nil if there is no usable one. The recorded
+// revision keeps the update revision unproven while all older Pods are lost or scaled to zero.
 func recordedFallback(f *facts.Model, role string) *state.Revision {
 	recorded := roleStatus(f, role)
 	name := recorded.FallbackRevision

@@ -25,8 +25,8 @@ type coldStart struct {
 	maxUnproven int
 }
 
-// newColdStart predicts the revisions on a cold start. It describes a role's replicas if the rollout replaces them one
-// by one, and the groups otherwise. It treats a replica count of zero as one.
+// newColdStart predicts which revisions the Pods will get on a cold start. The result describes a role's replicas if
+// the rollout replaces them one by one, and the groups otherwise. A replica count of zero is treated as one.
 func newColdStart(m *Model, role string, current func(pool string) *state.Revision) coldStart {
 	pool, wanted := "", max(1, int(ptr.Deref(m.Spec.Replicas, 1)))
 	limits, _ := rollout.GroupLimits(&m.Spec, wanted) // facts.Read has already reported malformed limits.
@@ -94,7 +94,8 @@ func restartsWithSameRevisions(m *Model) bool {
 		}
 	}
 	gets := newColdStart(m, "", current).revisions()
-	// Groups beyond spec.replicas are removed in any case, so losing them is acceptable if their revision comes back.
+	// Groups beyond spec.replicas are removed in any case. Losing them is therefore acceptable, as long as a cold start
+	// brings back some group with the same revision.
 	surplus, lost, free := max(0, len(have)-len(gets)), 0, slices.Clone(gets)
 	for _, rev := range have {
 		if !slices.Contains(gets, rev) {

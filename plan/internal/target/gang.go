@@ -30,7 +30,7 @@ func (m *Model) Layout(g *Group) *gang.Layout {
 	}
 	g.layout = &gang.Layout{}
 	if facts.LacksWeights(g.target) {
-		g.layout.Waits = true // A gang without Pods would reserve capacity in its queue for the whole download.
+		g.layout.Waits = true // Leave the layout empty while the weights are missing. A gang without Pods would reserve capacity in its queue for the whole download.
 		return g.layout
 	}
 	for s := range m.Schedulers.All {
@@ -128,8 +128,8 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 			role, _ := r.target.Template.Role(r.Role)
 			out.Template, out.NewPods = &role, func() []*corev1.Pod { return m.samplePods(g, r) }
 			out.Version = r.target.Template.RoleHashes[r.Role]
-			// A role that has 0 replicas in this revision is Needed only while it has Pods. It must not queue with the group for that
-			// reason, because its Pods would then be recreated in a loop.
+			// A replica of a role that has 0 replicas in this revision is marked Needed only while it has Pods. That
+			// mark must not make it queue with the group, because its Pods would then be recreated in a loop.
 			out.Needed = out.Needed && ptr.Deref(role.Replicas, 1) > 0
 		}
 		if r.ActivePods > 0 {
@@ -209,8 +209,8 @@ func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 	return s.GangFor(m.ModelServing, gang.Template{Revision: t.Hash, Roles: roles})
 }
 
-// smallestTemplate returns the group's template with each role at the smallest size among its replicas. A gang that requires Pods
-// that are never created would never be scheduled.
+// smallestTemplate returns the group's template, with each role at the smallest size (number of workers) among its
+// replicas. Otherwise the gang could require Pods that are never created, and would never be scheduled.
 func (g *Group) smallestTemplate() revision.Template {
 	t := g.target.Template
 	t.Roles = slices.Clone(t.Roles)

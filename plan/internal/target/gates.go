@@ -20,13 +20,13 @@ var gates = []func(*Model, iter.Seq[poolUnit]){
 	// The revision fails requests. This gate is first because it also rejects older revisions, and because it chooses the update
 	// revision if there is no fallback. The other gates must check that choice.
 	holdGate,
-	// The revision's weights are still downloading. Like a held rollout, this rules the revision out for all units, so
-	// it precedes the gates that count units.
+	// The revision's weights are still downloading. Like a held rollout, this rules the revision out for all groups and
+	// role replicas, so this gate precedes the gates that count them.
 	weightsGate,
-	// A role that this role depends on has no updated replica yet. This precedes unprovenGate, so that a replica which
-	// has to wait does not count toward that gate's limit.
+	// The replica's role depends on another role, which has no updated replica yet. This gate precedes unprovenGate, so
+	// that a replica which has to wait does not count toward the limit of unprovenGate.
 	coordinationGate,
-	// The revision is unproven, and the maximum number of units already have it.
+	// The revision is unproven, and the number of groups or role replicas that have it has reached the limit.
 	unprovenGate,
 	// A prefill or decode replica would have no partner with the same weights. This is last because it needs the final revisions
 	// of the possible partners.
@@ -105,7 +105,7 @@ func coordinationGate(m *Model, members iter.Seq[poolUnit]) {
 }
 
 // unprovenGate limits an unproven revision to maxUnavailable + maxSurge groups or role replicas, and gives the others a
-// fallback revision. unproven.go defines the limits, and which of them get the revision first.
+// fallback revision. unproven.go defines the limits, and which groups or role replicas get the unproven revision first.
 func unprovenGate(m *Model, members iter.Seq[poolUnit]) {
 	if m.Unproven.Fallback == nil {
 		return
@@ -150,7 +150,7 @@ func pairedRevision(m *Model, r *Replica) *state.Revision {
 	case obstacle == NoObstacle:
 		return cmp.Or(originalRevision(r), r.target)
 	case obstacle == NoPartner && m.Held && partner.target == m.Update:
-		return m.Update // The old partners were gone before the rollout was held, and a pair that fails some requests is better than no pair.
+		return m.Update // The old partners were already gone before the rollout was held. Pair with the update revision anyway, because a pair that fails some requests is better than no pair.
 	}
 	for _, rev := range [...]*state.Revision{r.fallback(m), r.origin.Own, r.Pool.current, partner.target} {
 		isUsable := isAlternative(m.Model, r.Role, rev) && !facts.LacksWeights(rev)

@@ -21,8 +21,8 @@ import (
 //     scheduled (this file).
 
 // revisionBeforeHold returns the revision that a held rollout was leaving, or nil. It is needed because the failures
-// can be reported after the update revision was recorded as proven, when the last old Pod is already terminating or
-// gone.
+// that hold a rollout can be reported late. By then, the update revision may have been recorded as proven, and the last
+// old Pod may be terminating or gone.
 func revisionBeforeHold(f *facts.Model, role string) *state.Revision {
 	if !f.WouldFailRequests(role, f.Update) {
 		return nil
@@ -46,8 +46,8 @@ func surgeLeft(m *Model, p *Pool) int {
 	return p.positions.SurgeLeft(p.Limits.MaxSurge)
 }
 
-// oldReplicaNeedsCapacity reports whether an unavailable replica whose revision does not fail requests is about to move
-// to other nodes or cannot be scheduled.
+// oldReplicaNeedsCapacity reports whether an unavailable replica is about to move to other nodes or cannot be
+// scheduled. It considers only replicas whose revision does not fail requests.
 func oldReplicaNeedsCapacity(f *facts.Model) bool {
 	for _, g := range f.View.Groups {
 		for _, r := range g.Replicas {

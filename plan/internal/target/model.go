@@ -129,7 +129,8 @@ func (g *Group) isSurplus(r *state.Replica) bool {
 	return slices.ContainsFunc(g.Surplus, func(surplus *Replica) bool { return surplus.Replica == r })
 }
 
-// IsReplaced reports whether the rollout to the update revision has deleted Pods of a group that is not available again yet.
+// IsReplaced reports whether the rollout to the update revision has deleted Pods of a group, and the group is not
+// available again yet.
 func (m *Model) IsReplaced(g *Group) bool {
 	// A group that is still due for an update has a replacement record only if its deletion was canceled.
 	return !g.Due && g.Record.Replacement != nil && m.Revisions.HashOf(g.Record.Replacement.Revision) == m.Update.Hash
@@ -155,8 +156,8 @@ func (m *Model) IsAvailable(g *Group, gone state.Gone) bool {
 }
 
 // HashToRecover returns the hash of the revision that a recovery records for a group. It returns "" for a partly
-// updated group. Otherwise all of the group's replicas would come back updated, including those that a pause or a
-// partition excludes from the rollout.
+// updated group. Recording a hash for such a group would bring all of its replicas back updated, including those that a
+// pause or a partition excludes from the rollout.
 func (m *Model) HashToRecover(g *Group) string {
 	for r := range g.WantedReplicas() {
 		if g.Hash == m.Update.Hash && !version.SameTemplate(r.Role, r.target, m.Update) {
@@ -171,7 +172,8 @@ func (m *Model) IsRecreatedUnchanged(g *Group) bool {
 	return !g.Outdated && (!m.getsCurrent(g) || g.Hash == m.Pool.current.Hash)
 }
 
-// MayLoseRevision reports whether deleting a group's Pods could change their revision, although a pause or a partition should keep it.
+// MayLoseRevision reports whether a group's Pods could come back with a different revision if they were deleted,
+// although a pause or a partition should keep them on their revision.
 func (m *Model) MayLoseRevision(g *Group) bool { return m.getsCurrent(g) && !m.IsRecreatedUnchanged(g) }
 
 // getsCurrent reports whether a pause or a partition can give a group's new Pods the revision that the rollout is

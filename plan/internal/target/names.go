@@ -13,9 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// MissingNames counts the names in gatewayRef.models that the update revision serves, and that the revision of an
-// outdated group or role replica might not serve. A rollout starts with the groups or replicas that lack the most
-// names, so that the last replica with a name stays until it has a successor.
+// MissingNames counts the model names that an outdated group or role replica may lack: the names in gatewayRef.models
+// that the update revision serves, but that its own revision might not. A rollout starts with the groups or replicas
+// that lack the most names, so that the last replica with a name stays until it has a successor.
 func (m *Model) MissingNames(u *Unit) int {
 	if !u.Due || u.target == nil || len(m.View.Route.Models) == 0 {
 		return 0
@@ -32,9 +32,10 @@ func (m *Model) MissingNames(u *Unit) int {
 	return missing
 }
 
-// spareEarlierCanary makes a scale-down keep one of the outdated groups or replicas that lack the fewest model names,
-// as long as no updated group or replica works. After a second edit, the canaries from the first edit might be the only
-// replicas that serve the model's new name. units[i] describes existing[i].
+// spareEarlierCanary makes a scale-down keep an outdated group or replica, as long as no updated group or replica
+// works. It chooses among the outdated ones that lack the fewest model names. The reason is that after a second edit,
+// the canaries from the first edit might be the only replicas that serve the model's new name. units[i] describes
+// existing[i].
 func spareEarlierCanary[T poolUnit](m *Model, existing []T, units []size.Unit) {
 	fewest, most := math.MaxInt, 0
 	for i, x := range existing {
@@ -54,8 +55,8 @@ func spareEarlierCanary[T poolUnit](m *Model, existing []T, units []size.Unit) {
 }
 
 // templates returns a key that is equal for groups or role replicas whose Pods have the same templates, and therefore
-// serve the same model names. Without Pods, it uses the target revision, so that an autoscaler keeps a canary while the
-// canary recovers.
+// serve the same model names. If u has no Pods, the key comes from its target revision, so that an autoscaler keeps a
+// canary while the canary recovers.
 func (u *Unit) templates() string {
 	var hashes []string
 	for _, r := range u.group.Replicas {

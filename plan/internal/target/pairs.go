@@ -17,8 +17,8 @@ import (
 //
 // PairingForecast.Obstacle checks both conditions for pairGate, here and in the arbiter.
 
-// Split contains a group's prefill role and decode role, in that order, if a change of weights keeps or will keep their
-// old and new replicas from pairing.
+// Split contains a group's prefill role and decode role, in that order. It is set if a change of weights prevents old
+// and new replicas of these roles from pairing with each other, now or later in the rollout.
 type Split [2]*Role
 
 // Other returns the counterpart of a prefill or decode role. It returns nil for any other role, and if s is nil.
@@ -91,8 +91,8 @@ const (
 	NoPartner
 )
 
-// PairingForecast predicts which partners a group's prefill and decode replicas will have, while a change of weights
-// keeps old and new replicas from pairing.
+// PairingForecast predicts which partners a group's prefill and decode replicas will have during a change of weights
+// that prevents old and new replicas from pairing.
 type PairingForecast struct {
 	Model    *facts.Model
 	Split    *Split
@@ -155,10 +155,10 @@ func (f PairingForecast) mustStay(r *Replica) bool {
 	return !r.Due || f.Model.AwaitsWeights() || f.Model.Held
 }
 
-// cannotFollow reports whether the given replicas of one role cannot be updated together with their last prefill or
-// decode partner. While the role's new template is unproven, only one replica can be updated that way, which limits the
-// damage from a bad template. That limit does not apply to a role that waits for a dependency, because it cannot prove
-// its template first.
+// cannotFollow reports whether the given replicas of one role cannot be updated together with the last prefill or
+// decode replica that they can pair with. While the role's new template is unproven, only one replica can be updated
+// that way, which limits the damage from a bad template. That limit does not apply to a role that waits for a
+// dependency, because such a role cannot prove its template first.
 func (f PairingForecast) cannotFollow(replicas []*Replica) bool {
 	if len(replicas) == 0 {
 		return false
@@ -181,9 +181,9 @@ func (f PairingForecast) isSoonReplaced(role *Role, r *Replica) bool {
 	return isAllowed && !slices.ContainsFunc(f.abandoned(r, f.Model.Update), f.mustStay)
 }
 
-// waitsForPartners reports whether every outdated replica that the rollout must replace in a prefill or decode role is
-// the last partner of several replicas of the other role. A role with a single replica does not wait, because its group
-// stops serving anyway.
+// waitsForPartners applies to a prefill or decode role, and looks at the outdated replicas that the rollout must
+// replace. It reports whether each of them is the last partner of several replicas of the other role. A role with a
+// single replica does not wait, because its group stops serving anyway.
 func waitsForPartners(f *facts.Model, g *Group, role *Role) bool {
 	other := g.Split.Other(&role.Pool)
 	if other == nil || len(role.Replicas) < 2 {
@@ -211,8 +211,8 @@ func originalRevision(r *Replica) (rev *state.Revision) {
 
 // rankByPartners adjusts the scale-down order in a group whose old and new prefill and decode replicas cannot pair. A
 // replica without a partner is removed early, like an unresponsive replica. Among the replicas that serve the same
-// partners, one is kept longer, and more so the more partners it has. Roles scale one after the other, so the second
-// role keeps the partners of the replicas that the first role kept.
+// partners, one is removed later than the others. The more partners it has, the later it is removed. Roles scale one
+// after the other, so the second role keeps the partners of the replicas that the first role kept.
 func rankByPartners(m *Model, g *Group, replicas []*Replica, units []size.Unit) {
 	if !m.IsSplit(g.Observed) {
 		return

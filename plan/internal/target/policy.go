@@ -54,7 +54,8 @@ func readPolicies(m *Model, wantedGroups int) policies {
 	all, roles := policies{"": groups}, rolledRoles(m.Model, m.Strategy)
 	for i := range roles {
 		role := &roles[i]
-		// Gangway 0.2 did not record the revisions of roles. In that case the Pods are a better source than the groups' revision.
+		// Gangway 0.2 did not record the revisions of roles. If there is no record, the Pods show a role's revision
+		// better than status.currentRevision does, so that field is used only if there are no Pods.
 		recorded := roleStatus(m.Model, role.Name).CurrentRevision
 		if len(m.View.Pods) == 0 {
 			recorded = cmp.Or(recorded, m.Status.CurrentRevision)

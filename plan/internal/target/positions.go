@@ -59,7 +59,8 @@ func readPositions(f *facts.Model) map[poolName]map[int]position.Record {
 func findPositions[T poolUnit](m *Model, p *Pool, members []T) {
 	name := p.name()
 	isDisrupted := p.group == nil && len(m.GroupsLosingNodes) > 0 || slices.Contains(m.GroupsLosingNodes, name.group)
-	// A group without Pods forgets its roles' replacement replicas, so that it starts again with the usual ordinals.
+	// If a group has no Pods, the replacement replicas of its roles are forgotten, so that the group starts again with
+	// the usual ordinals.
 	startsAgain := p.group != nil && !p.group.HasPods()
 	// Nearly all pools have no replacement replicas, and therefore need no position.Table.
 	if !startsAgain && (isDisrupted || len(m.recordedPositions[name])+len(m.Stuck.Pods) > 0) {
@@ -82,8 +83,8 @@ func findPositions[T poolUnit](m *Model, p *Pool, members []T) {
 
 func (p *Pool) assignSlot(x poolUnit) { x.unit().Pool, x.unit().Slot = p, p.positions.Of(x.ordinal()) }
 
-// forPosition describes a group to package position. A group counts as stuck only if it has no active Pods. Otherwise
-// it is enough to replace its stuck role replica.
+// forPosition converts a group to the input for the position package. A group counts as stuck only if it has no active
+// Pods. If it has some, it is enough to replace its stuck role replica.
 func (g *Group) forPosition(m *Model) position.Unit {
 	u := position.Unit{
 		Stuck:         !g.isActive && m.Stuck.Units[facts.UnitName{Group: g.Name}],
@@ -123,7 +124,7 @@ func assignOrdinals(m *Model, p *Pool, positions size.Change) (ordinals size.Cha
 // replacementAllowance returns how many replacement replicas a pool can have in addition to the rollout's surge, and
 // whether it can add new replacements.
 func replacementAllowance(m *Model, p *Pool) position.Allowance {
-	// Another role replica does not help if an eviction recreates the whole group.
+	// A replacement for a single role replica does not help if an eviction recreates the whole group.
 	isUseless := p.Role != "" && m.RecreatesGroups()
 	return position.Allowance{Surge: p.Limits.MaxSurge - p.Surge, MayAdd: m.Refusal == nil && !isUseless}
 }

@@ -69,9 +69,9 @@ func hasRunWithoutGang(m *Model, g *Group) bool {
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 
-// limitMinimum caps a role's minimum in a scheduled gang, so that it rises above its previous value, was, only as
-// replicas get nodes. A gang that requires more replicas than fit would never get a lost Pod back. The status keeps
-// this minimum for when the group is recreated.
+// limitMinimum caps a role's minimum in a scheduled gang. The was argument is the previous minimum, and the minimum
+// rises above it only as replicas get nodes. A gang that requires more replicas than fit would never get a lost Pod
+// back. The status keeps the capped minimum for when the group is recreated.
 func (g *Group) limitMinimum(role *Role, was int) {
 	if n := max(was, role.Scheduled()); n < role.Minimum {
 		role.Minimum, g.Record.MinRoleReplicas = n, withEntry(g.Record.MinRoleReplicas, role.Role, n)

@@ -48,8 +48,11 @@ func versionPool(m *Model, p *Pool) version.Pool {
 }
 
 // chooseGroupRevisions chooses the groups' target revisions, and then applies the rules in gates.go. A pause or a
-// partition does not keep a group on an older revision if the rollout has already deleted the group, if the group would
-// have no Pods, or if its Pods would not be outdated.
+// partition does not keep a group on an older revision in these cases:
+//
+//   - The rollout has already deleted the group.
+//   - The group would have no Pods.
+//   - The group's Pods would not be outdated.
 func chooseGroupRevisions(m *Model, counts func(*Unit) bool) {
 	chooseRevisions(m, m.Pool, m.Groups, counts)
 	for _, g := range m.Groups {

@@ -59,8 +59,8 @@ func coldStartObstacle(m *Model) string {
 	if m.AwaitsWeights() && m.Interim == nil {
 		return "its weights are not on their volume"
 	}
-	// A new gang requires the full minimum number of replicas. A serving group that has reached that minimum shows that
-	// it fits.
+	// After a cold start, a new gang requires the full minimum number of replicas. Only a serving group whose minimum
+	// has not been lowered shows that such a gang fits.
 	lowered := facts.Count(m.Status.Groups, func(g workloadv1alpha1.GroupStatus) bool { return len(g.MinRoleReplicas) > 0 })
 	if lowered > 0 && lowered >= int(m.Status.ServingReplicas) {
 		return "its gangs would require role replicas that could not be scheduled; lower gangPolicy.minRoleReplicas, or the replicas of the role or its RoleScalingAdapter"

@@ -97,8 +97,9 @@ func sizeUnits[T poolUnit](m *Model, p *Pool, existing []T) []size.Unit {
 		u, s := x.unit(), x.forSize(m)
 		s.Position, s.Terminating = u.Position, !u.isActive
 		s.Due, s.Outdated, s.HasCurrent = u.Due, u.origin.Outdated, revisions.HasCurrent(u.origin)
-		// During a paused rename of the model, a scale-down keeps one unit of each revision. Without a pause it keeps
-		// only an updated unit, and only if the partition leaves a position for that unit.
+		// While a rollout that renames the model is paused, a scale-down keeps one unit (a ServingGroup or role
+		// replica) of each revision. Without a pause it keeps only an updated unit, and only if the partition leaves a
+		// position for that unit.
 		if m.Status.NameSplit != nil && (m.Paused || !s.Outdated && p.Limits.Partition < p.Wanted) {
 			s.Kind = u.templates()
 		}
@@ -138,8 +139,8 @@ func (r *Replica) forSize(m *Model) size.Unit {
 }
 
 // addServerState adds the group's in-flight work and responsiveness, as reported by the Gateway, to u. A group can
-// still serve if some of its role replicas are unresponsive. Those replicas count as lost, and replicas that fail
-// requests cannot take over their work.
+// still serve if some of its role replicas are unresponsive. The unresponsive replicas count as lost. A replica that
+// fails requests does not count as able to take over their work.
 func (g *Group) addServerState(m *Model, u *size.Unit) {
 	u.Work = m.OpenWork(g.Replicas...)
 	if slices.ContainsFunc(g.Replicas, m.IsUnresponsive) {
@@ -178,9 +179,9 @@ func positionsWithQuota(m *Model) (positions []int) {
 	return positions
 }
 
-// groupsAreSettled reports whether the rollout no longer needs its surge groups. All groups must exist, and the wanted
-// number of groups, starting from the lowest position, must be as available as they can be. A surge group counts
-// instead of a group that lacks capacity.
+// groupsAreSettled reports whether the rollout no longer needs its surge groups. All groups must exist. In addition,
+// the groups at the lowest positions, up to the desired number, must be as available as they can be. A group that lacks
+// capacity is skipped, and a surge group counts in its place.
 func groupsAreSettled(m *Model, existing []*Group, p size.Pool) bool {
 	canGetPods := !m.HasNoReplicas(m.Update) && !m.QuotaExceeded
 	if len(existing) < p.Wanted+p.Surge && canGetPods {

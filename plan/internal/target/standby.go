@@ -53,8 +53,8 @@ func findReleases(m *Model) (releases []Release) {
 			case facts.SwapState(&m.View.Route).ReleasesStandby():
 				release(s, "another model is waiting for its capacity")
 			case m.NodeDisruptionOf(s.replacement, "").IsDrain:
-				// A replacement cannot get its own replacement until it has taken over the position, so the drain would
-				// otherwise never end.
+				// A replacement cannot itself be replaced until it has taken over the original's position. Without this
+				// release, the drain would never end.
 				release(s, "the node of its replacement is being drained")
 			case forReplacements > 0:
 				release(s, "another replacement needs its surge capacity")
@@ -70,8 +70,8 @@ func findReleases(m *Model) (releases []Release) {
 	if len(kept) == 0 || m.IsFreeingCapacity() {
 		return releases
 	}
-	// The planner cannot tell whether a release would help. Even GPUs on a tainted node can matter, because a node autoscaler or a cloud
-	// quota might not allow a new node until that node is gone.
+	// The planner cannot tell whether deleting a standby replica would help the waiting Pods. Even GPUs on a tainted
+	// node can matter, because a node autoscaler or a cloud quota might not allow a new node until that node is gone.
 	waitingPods := countWaitingPods(m, all)
 	for _, s := range kept {
 		if freedPods < waitingPods {
@@ -81,8 +81,8 @@ func findReleases(m *Model) (releases []Release) {
 	return releases
 }
 
-// wantedByPool returns the wanted groups as one list, followed by the wanted replicas of each role that can have
-// replacement replicas.
+// wantedByPool returns one list with the wanted groups, followed by a list of wanted replicas for each group's role
+// that can have replacement replicas.
 func wantedByPool(m *Model) [][]poolUnit {
 	pools := [][]poolUnit{asPoolUnits(slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.Wanted }))}
 	for _, g := range m.Groups {

@@ -56,8 +56,8 @@ func (byGroup) coordination(*facts.Model) (*rolecoordination.Policy, field.Error
 }
 
 // groupOrigin returns what is known about a group's existing revision. It compares whole revisions to decide whether
-// the group is outdated, so that a group never gets a second revision. If the group already has several, it compares
-// the role templates instead, so that changing the rollout type does not restart Pods.
+// the group is outdated, so that a group never gets a second revision. If the group already has several revisions,
+// groupOrigin compares the role templates instead, so that changing the rollout type does not restart Pods.
 func (byGroup) groupOrigin(m *Model, g *Group) version.Origin {
 	origin := version.Origin{Pinned: g.ActivePods > 0, Own: m.Revisions.Get(g.Hash), Default: m.Update}
 	origin.Queued = origin.Pinned && !g.HasPod(func(p *state.Pod) bool { return !facts.AwaitsQuota(p) })

@@ -77,8 +77,8 @@ type poolUnit interface {
 	addServerState(*Model, *size.Unit)
 	// fallback returns a working revision to use instead of the update revision, or nil.
 	fallback(*Model) *state.Revision
-	// claim returns the priority of the group or role replica for being among the limited number that get an unproven
-	// revision.
+	// claim returns the group's or role replica's priority for getting an unproven revision, which only a limited
+	// number of them may get.
 	claim(*Model) revisionClaimKind
 }
 

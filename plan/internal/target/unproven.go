@@ -35,9 +35,11 @@ type unprovenPoolLimits struct {
 	safe int
 	// roleIsDown is true if no group has a replica of the role that works or might still start.
 	roleIsDown bool
-	// excludesSpares is true if optional replicas without nodes must keep a working template. Such a replica might not fit now, and would
-	// later take the nodes that a working replica frees when it fails. It is false if Kueue holds back one of the group's gangs, because
-	// those replicas are not waiting for nodes, and only a new template can end their backoff.
+	// excludesSpares is true if optional replicas without nodes must keep a working template. Such a replica might not
+	// fit now, and would later take the nodes that a working replica frees when it fails.
+	//
+	// The field is false if Kueue holds back one of the group's gangs. The replicas of that gang are not waiting for
+	// nodes, and only a new template can end their backoff.
 	excludesSpares bool
 }
 
@@ -76,7 +78,8 @@ func maxAtRiskFromZero(limits rollout.Limits, surge int) int {
 }
 
 func setUnprovenRoleLimits(m *Model, role *Role, isDown bool) {
-	// A replacement replica can occupy the surge for days. The rollout gets the surge back by replacing the original replica.
+	// A replacement replica can occupy the surge for days, so the pending replacements that are available raise the
+	// limit. The rollout gets the surge back by replacing the original replica.
 	replacements := facts.Count(role.Replicas, func(r *Replica) bool { return r.IsPendingReplacement() && r.Available })
 	p := unprovenPoolLimits{
 		remaining: role.Limits.MaxUnavailable + role.Surge + replacements, safe: math.MaxInt,
@@ -128,15 +131,16 @@ func (g *Group) claim(*Model) revisionClaimKind {
 	}
 }
 
-// claim returns the role replica's priority for getting an unproven revision. A role replica has more cases than a
-// group, because it can be optional and competes with the other replicas for its group's nodes.
+// claim returns the role replica's priority for getting an unproven revision. This method distinguishes more cases than
+// the one for groups, because a role replica can be optional and competes with the other replicas for its group's
+// nodes.
 func (r *Replica) claim(m *Model) revisionClaimKind {
 	isDown, stepHasBegun := m.Unproven.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
 	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes() && m.ReservesNodes(r.group.Record.Replacement)
 	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || yieldsNodes)
 	switch {
 	case isDown && (m.WaitsForNodes(r.Replica) || isWaitingSurge):
-		return claimNone // The broken replicas might occupy the nodes or quota that it needs, so it must not delay their replacement.
+		return claimNone // The broken replicas might occupy the nodes or quota that r needs, so r must not delay their replacement.
 	case r.isActive:
 		return claimGranted
 	case r.Protected, m.Paused && !stepHasBegun, r.IsSpare() && m.Unproven.WouldBeSpare(r):
@@ -159,8 +163,8 @@ func (g *Group) needsNodes() bool {
 	return false
 }
 
-// sortedClaims returns a claim for each group or role replica that has or would get an unproven revision, in the order
-// in which they count toward the limit.
+// sortedClaims returns a revisionClaim for each group or role replica that has or would get an unproven revision. The
+// result is in the order in which they count toward the limit on groups or replicas with such a revision.
 func sortedClaims(m *Model, members iter.Seq[poolUnit]) (claims []revisionClaim) {
 	for x := range members {
 		if _, isUnproven := m.Unproven.pools[x.unit().Pool]; isUnproven && x.unit().target == m.Update {
@@ -175,11 +179,11 @@ func sortedClaims(m *Model, members iter.Seq[poolUnit]) (claims []revisionClaim)
 	return claims
 }
 
-// groupRank breaks ties between equal claims to an unproven revision, based on the history of their groups. The lower
-// rank goes first.
+// groupRank breaks ties between groups or role replicas that have the same priority for getting an unproven revision.
+// The rank depends on the group's history, and the lower rank goes first.
 func groupRank(m *Model, g *Group) int {
 	const (
-		replacesLostGroup = iota // The lost group will not get Pods, so it must not use up the limit before its replacement.
+		replacesLostGroup = iota // The lost group will not get Pods, so it must not use up the limit for the unproven revision ahead of its replacement.
 		deletedForUpdate
 		added
 		lostItsPods
@@ -200,8 +204,9 @@ func groupRank(m *Model, g *Group) int {
 // it, so an unproven revision on that replica cannot put the group at risk.
 func isSurgeReplica(u *Unit) bool { return u.Surge && !u.isGroup() }
 
-// Allows reports whether one more group or role replica can get an unproven update revision. Its pool's limit must not
-// be used up. If its group cannot serve without it, the group must also fit within maxAtRisk.
+// Allows reports whether one more group or role replica can get an unproven update revision. The limit of the unit's
+// pool must not be used up. If the unit's group cannot serve without the unit, the group must also fit within
+// maxAtRisk.
 func (l *UnprovenLimiter) Allows(u *Unit) bool {
 	p, isUnproven := l.pools[u.Pool]
 	if !isUnproven {
@@ -211,7 +216,8 @@ func (l *UnprovenLimiter) Allows(u *Unit) bool {
 	return p.remaining > 0 && (!addsRisk || len(l.atRisk) < l.maxAtRisk)
 }
 
-// Add counts a group or role replica that has or will get the unproven update revision toward the limits.
+// Add counts a group or role replica toward the limits. It is for a group or replica that has or will get the unproven
+// update revision.
 func (l *UnprovenLimiter) Add(u *Unit) {
 	p, isUnproven := l.pools[u.Pool]
 	if !isUnproven {
@@ -243,8 +249,8 @@ func (l *UnprovenLimiter) WouldBeSpare(r *Replica) bool {
 	return l.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
 }
 
-// FreesNoNodes reports whether r's role is down and has an updated replica that is waiting for nodes, while replacing r
-// would not free any nodes.
+// FreesNoNodes reports whether the repair of r's role is waiting for nodes, and replacing r would not free any. The
+// repair is waiting if the role is down and has an updated replica that cannot be scheduled.
 func (l *UnprovenLimiter) FreesNoNodes(r *Replica) bool {
 	return l.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
 }

@@ -42,9 +42,9 @@ func ordinalPartitionRecord(f *facts.Model, strategy Strategy, role string) work
 	return record
 }
 
-// findOrdinalPartitions returns entries for the pools whose percentage partition must keep its meaning from Gangway
-// 0.2, because only the newer meaning would replace Pods. It returns nil unless Gangway 0.2 or earlier wrote the
-// status.
+// findOrdinalPartitions returns status.ordinalPartitions entries for the pools whose percentage partition must keep its
+// meaning from Gangway 0.2. In these pools, the newer meaning would replace Pods that the older meaning keeps. It
+// returns nil unless Gangway 0.2 or earlier wrote the status.
 func findOrdinalPartitions(m *Model) (found []workloadv1alpha1.OrdinalPartitionStatus) {
 	if !wasSettledByEarlierRelease(m.Model) {
 		return nil
@@ -58,7 +58,7 @@ func findOrdinalPartitions(m *Model) (found []workloadv1alpha1.OrdinalPartitionS
 }
 
 // isDueOnlyByPercentage reports whether some groups or replicas are due for an update, even though the ordinal-based
-// partition of Gangway 0.2 would protect all that are outdated.
+// partition of Gangway 0.2 would protect every outdated group or replica.
 func isDueOnlyByPercentage(units iter.Seq[*Unit]) (anyDue bool) {
 	for u := range units {
 		if u.origin.Outdated && u.Position >= u.Pool.Limits.Partition {

@@ -15,12 +15,13 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Template rebuilds a Pod template from a running Pod in the named group, so that the Pod can be created again. like is
-// the Pod that the present spec would produce for the same role.
+// Template rebuilds a Pod template from a running Pod in the named group, so that the Pod can be created again. The
+// like argument is the Pod that the present spec would produce for the same role.
 //
-// It returns nil if a copy is not safe. A container that like does not have may come from an admission webhook, which
-// would add it again, and a value that contains the group's name may be valid only for this Pod. Other controllers add
-// labels and annotations to running Pods, so only the keys that like has are copied.
+// It returns nil if a copy is not safe. A container that is missing from the like Pod may come from an admission
+// webhook, which would add it again. A value that contains the group's name may be valid only for this Pod.
+//
+// Other controllers add labels and annotations to running Pods, so only the keys that the like Pod also has are copied.
 func Template(pod, like *corev1.Pod, group string) *workloadv1alpha1.PodTemplateSpec {
 	spec := avoidnodes.OriginalSpec(pod)
 	removeAssigned(spec, &like.Spec, group)

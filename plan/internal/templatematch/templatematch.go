@@ -60,7 +60,8 @@ func contains(want, have any) (values int, ok bool) {
 }
 
 func containsFields(want, have map[string]any) (values int, ok bool) {
-	// These fields must be equal. They mean something else if the Pod's value is longer, or if only the Pod has them.
+	// These fields must match exactly. Their meaning changes if the Pod has a longer value, or if only the Pod sets
+	// them.
 	for _, key := range [...]string{"command", "args", "value"} {
 		if !reflect.DeepEqual(want[key], have[key]) {
 			return 0, false

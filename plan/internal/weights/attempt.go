@@ -47,8 +47,8 @@ func (a *attempt) isFetching() bool {
 	return a.phase == running && a.report.Reason == "" && a.report.Bytes < a.report.Total
 }
 
-// readAttempt returns the state of a download Job. It trusts the container's status more than the Job's status, which
-// follows a second later, or never if a sidecar was injected.
+// readAttempt returns the state of a download Job. It trusts the container's status more than the Job's status. The
+// Job's status catches up a second later, or never if a sidecar was injected.
 func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 	if !hasCompleted(o.JobPod) {
 		if inQueue, found := readQueue(o); found {

@@ -106,8 +106,8 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 	return ReasonDownloading, downloads
 }
 
-// isStillUnscheduled reports whether the Job replaces an earlier Job that got no Pod or no node, and has no node yet
-// either.
+// isStillUnscheduled reports whether the download Job has no node yet, and replaces an earlier Job that got no Pod or
+// no node.
 func isStillUnscheduled(in *Input, a *attempt, last metav1.Condition) bool {
 	return lackedPodOrNode(last) && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
 }

@@ -33,8 +33,8 @@ import (
 const (
 	// reasonAction is the reason that logs and metrics show for all of this package's writes.
 	reasonAction = "Weights"
-	// minJobInterval is the minimum time between the creation of two download Jobs. It prevents a hot loop with a
-	// client that deletes Jobs.
+	// minJobInterval is how long a download waits after the creation of its last observed Job before it creates more
+	// Jobs. It prevents a hot loop with a client that deletes Jobs.
 	minJobInterval = 5 * time.Second
 	// maxStartDelay is how long a Job can go without a Pod or a node before it is replaced. Its Pod template and its
 	// nodes were chosen for a cluster that may have changed since.
@@ -60,8 +60,8 @@ type Input struct {
 	// KnownBytes is the size of the weights that was recorded with KnownCommit, or 0.
 	KnownBytes int64
 	// KnownChoice is the choice of files, such as their format, that was recorded with KnownCommit. IsKnownForPod is
-	// true if both were recorded for the template in Pod itself, and not only for another template with the same
-	// weights.
+	// true if both were recorded for the very template in the Pod field, and not only for another template with the
+	// same weights.
 	KnownChoice   weightsmount.Choice
 	IsKnownForPod bool
 	// Pods lists the model's Pods that load weights. They are needed only for a model without a PersistentVolumeClaim.
@@ -148,8 +148,9 @@ func advance(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (re
 	return ReasonResolved, describeResolved(in, record, out)
 }
 
-// isResolved reports whether the model's Job has resolved the commit of weights that have no PersistentVolumeClaim, and
-// is no longer needed. With a claim, it always returns false, because files can disappear from the volume.
+// isResolved reports whether the model's Job is no longer needed, because the weights have no PersistentVolumeClaim and
+// the Job has resolved their commit. It always returns false for weights with a PersistentVolumeClaim, because files
+// can disappear from the volume.
 func isResolved(record *workloadv1alpha1.WeightsStatus) bool {
 	return record.ClaimName == "" && cmp.Or(record.Commit, record.PendingCommit) != ""
 }
@@ -250,8 +251,8 @@ func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (a
 }
 
 // followStart schedules a few more checks of a Job that has not started, because Events about the Job do not trigger a
-// reconciliation. After maxStartDelay, it deletes a Job whose Pod is rejected or cannot be scheduled on the nodes that
-// were chosen for it.
+// reconciliation. After maxStartDelay, it deletes the Job if the Job's Pod is rejected, or if that Pod cannot be
+// scheduled on the nodes that were chosen for it.
 func followStart(in *Input) (actions []action.Action, requeueAt time.Time) {
 	for _, age := range []time.Duration{weightsjob.StartGrace, 55 * time.Second, maxStartDelay} {
 		if at := startTime(in.Job, in.Now).Add(age); in.Now.Before(at) {

@@ -19,7 +19,7 @@ const annotationCheck = "gangway.dev/check-weights"
 // quota or a PodDisruptionBudget.
 func followFinishedJob(in *Input, record *workloadv1alpha1.WeightsStatus) []action.Action {
 	if in.Spec.ClaimName == "" {
-		return nil // Only the Job's result matters, and advance handles the Job once the status contains that result.
+		return nil // Without a PersistentVolumeClaim, only the Job's result matters. The advance function handles the Job once the status contains that result.
 	}
 	record.Check = in.Job.Annotations[annotationCheck]
 	if record.Check != in.Owner.GetAnnotations()[annotationCheck] {
@@ -36,7 +36,8 @@ func followFinishedJob(in *Input, record *workloadv1alpha1.WeightsStatus) []acti
 }
 
 func mayBlockOtherPods(in *Input) bool {
-	// A PodDisruptionBudget that selects a Job's Pod may block all evictions, even after that Pod has terminated.
+	// A readiness gate shows that the Job's Pod has the engine's labels, so a PodDisruptionBudget can select it. That
+	// budget may then block all evictions, even after the Job's Pod has terminated.
 	hasEngineLabels := len(in.Job.Spec.Template.Spec.ReadinessGates) > 0
 	return in.QuotaIsFull || hasEngineLabels
 }

@@ -33,8 +33,8 @@ func matchesFormat(in *Input, earlier weightsmount.Choice) bool {
 	if earlier != (weightsmount.Choice{}) {
 		return earlier.Asked == asked
 	}
-	// Gangway 0.4.0 recorded no format, and did not inspect the tokenizer. Matching the names of Mistral's model
-	// families avoids a new Job for all other models.
+	// Gangway 0.4.0 recorded no format, and did not inspect the tokenizer. Only a model whose name matches one of
+	// Mistral's model families is assumed to be affected, which avoids a new Job for all other models.
 	mayBeOfMistral := strings.Contains(strings.ToLower(in.Spec.Model), "tral")
 	return asked == download.HuggingFace || asked == download.Auto && !mayBeOfMistral
 }
@@ -64,7 +64,8 @@ func (in *Input) matchesSpec(r *workloadv1alpha1.WeightsStatus) bool {
 }
 
 // choiceForPods returns the choice of files that Pods get with a record's commit. ok is false if there is no commit
-// yet, or if a download that an earlier release started has just finished with other files than the spec needs.
+// yet. It is also false if a download that an earlier Gangway release started has just finished, and its files are not
+// the ones that the spec needs.
 func choiceForPods(in *Input, record *workloadv1alpha1.WeightsStatus) (_ weightsmount.Choice, ok bool) {
 	if in.IsKnownForPod {
 		return in.KnownChoice, true
@@ -79,8 +80,8 @@ func isForOtherFormat(in *Input, record *workloadv1alpha1.WeightsStatus) bool {
 	return format != record.EngineFormat && (format != "" || record.Commit == "")
 }
 
-// requestedFormat returns the weights format that the next Job asks for. Once a record has a commit, that is the format
-// that was found, because the record's files must stay the same.
+// requestedFormat returns the weights format that the next Job asks for. Once a record has a commit, its files must
+// stay the same, so the Job asks for the format that was found earlier.
 func requestedFormat(record *workloadv1alpha1.WeightsStatus) download.Format {
 	if record.Commit != "" || record.PendingCommit != "" {
 		return choiceOf(record).Found

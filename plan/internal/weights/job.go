@@ -62,7 +62,8 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 			// Gangway handles retries itself, because the Job controller would eventually give up, and does not know
 			// the Hugging Face Hub's Retry-After.
 			BackoffLimit: new(int32(0)),
-			// A deleted Job runs again, so it must not get the default TTL that some clusters' policies add.
+			// Some clusters' policies add a default TTL to Jobs. Set the largest TTL to prevent that, because the Job
+			// would run again if it were deleted.
 			TTLSecondsAfterFinished: new(int32(math.MaxInt32)),
 			Template:                forms[0],
 		},
@@ -131,7 +132,7 @@ func jobPod(in *Input) corev1.PodSpec {
 	from := in.Pod.Spec.DeepCopy()
 	server := engine.Read(from).Container()
 	c := initcontainer.NewDownload(weightsjob.Container, from, in.Spec.SecretName)
-	c.TerminationMessagePolicy = "" // Any other policy would change the settingsHash of existing Jobs.
+	c.TerminationMessagePolicy = "" // Any other termination message policy would change the settingsHash of existing Jobs.
 	if image := jobImage(in); image != c.Image {
 		c.Image, c.ImagePullPolicy = image, ""
 	}

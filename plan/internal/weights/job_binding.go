@@ -41,8 +41,8 @@ func nodesForEngine(in *Input) []string {
 }
 
 // bindForEngine restricts a Job's Pod to the nodes where the engine can run, regardless of the node settings in
-// weights.jobPod. It lists those nodes by name. It requests the engine's GPUs instead if there are no such nodes, or if
-// mayTolerate is false because only Pods that request GPUs may tolerate GPU taints.
+// weights.jobPod. It lists those nodes by name. If there are no such nodes, or if mayTolerate is false, it requests the
+// engine's GPUs instead. A false mayTolerate means that only Pods that request GPUs may tolerate GPU taints.
 func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	from := in.Pod.Spec.DeepCopy()
 	server := engine.Read(from).Container()
@@ -72,8 +72,8 @@ func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	}
 }
 
-// hasOutlivedBinding reports whether the settings that a Job got in order to bind its PersistentVolumeClaim have become
-// harmful, now that the claim is bound. That is the case if the Job requests GPUs, or if its Pod cannot be scheduled
+// hasOutlivedBinding reports whether a Job's PersistentVolumeClaim is now bound, and the settings that the Job got in
+// order to bind it have become harmful. They are harmful if the Job requests GPUs, or if its Pod cannot be scheduled
 // where the volume is.
 func hasOutlivedBinding(in *Input) bool {
 	if in.Job.Annotations[annotationBinds] == "" || weightsjob.IsUnbound(in.Claim) {

@@ -12,12 +12,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// A download Job needs no GPU, so the scheduler may put it on a system node, whose disk the engine's image would fill.
-// The Job therefore excludes such nodes by name. If no other node is left, as when the GPU node pool is scaled to zero,
-// the Job runs where the engine would.
+// A download Job needs no GPU, so the scheduler may put it on a system node, where the engine's image would fill the
+// disk. The Job therefore excludes such nodes by name. If no other node is left, as when the GPU node pool is scaled to
+// zero, the Job runs where the engine would.
 //
-// An ephemeral storage request would not work instead, because LimitRanges and quotas reject it, and because it also
-// counts on a node that already has the image.
+// Requesting ephemeral storage is not an alternative. LimitRanges and quotas reject such a request, and it also applies
+// on a node that already has the image.
 
 // annotationAvoidsDisks marks a Job that avoids the nodes whose disks are too small for its image.
 const annotationAvoidsDisks = "gangway.dev/weights-avoids-small-disks"

@@ -20,8 +20,8 @@ import (
 type form struct {
 	size    size
 	devices devices
-	// offGPUs is true if the Pod neither tolerates nor selects GPU nodes. GKE Autopilot allows that only for Pods that
-	// request GPUs.
+	// offGPUs is true if the Pod neither tolerates nor selects GPU nodes. GKE Autopilot lets a Pod tolerate or select
+	// those nodes only if it requests GPUs.
 	offGPUs bool
 	// asEngine is true if the Pod gets the engine's labels and annotations, which admission policies can require and
 	// NetworkPolicies can select.
@@ -32,7 +32,7 @@ type size int
 
 const (
 	modest size = iota
-	// even sets the limits equal to the requests, to satisfy a LimitRange's maxLimitRequestRatio.
+	// The size named even sets the limits equal to the requests, to satisfy a LimitRange's maxLimitRequestRatio.
 	even
 	// ofEngine copies the engine's resources, except for devices. That satisfies any LimitRange, but reserves as much
 	// of a node as the engine does.
@@ -44,8 +44,8 @@ type devices int
 
 const (
 	unstated devices = iota
-	// zero sets the GPU limits to 0. A LimitRange with a maximum assigns that maximum to each container that declares
-	// no limit, which can exceed a quota.
+	// zero sets the GPU limits to 0. Otherwise, a LimitRange with a maximum would assign that maximum to each container
+	// that declares no limit, which can exceed a quota.
 	zero
 	// allOfEngine copies the engine's GPU limits, to satisfy a LimitRange with a minimum or a ratio.
 	allOfEngine
@@ -103,8 +103,8 @@ func mayNeedLabelsForHub(in *Input, failures int32) bool {
 }
 
 // resources returns the download container's requests and limits for this size. No value exceeds the engine's limit,
-// which a LimitRange is known to allow. The modest size has a CPU limit only if the engine has one, because a
-// ResourceQuota may then require it.
+// because a LimitRange is known to allow that limit. The size named modest has a CPU limit only if the engine has one,
+// because a ResourceQuota may then require it.
 func (s size) resources(server *corev1.Container) corev1.ResourceRequirements {
 	r := corev1.ResourceRequirements{Requests: corev1.ResourceList{}, Limits: corev1.ResourceList{}}
 	set := func(name corev1.ResourceName, request, limit string) {

@@ -51,8 +51,9 @@ func mergeResources(into, own *corev1.ResourceRequirements) {
 	maps.Copy(into.Limits, own.Limits)
 }
 
-// addVolumeOfEngine adds the engine's volume that an init container mounts to the Job's Pod. The download container
-// mounts it at the same path as the engine, so an init container can prepare certificates or a token for the download.
+// addVolumeOfEngine copies the volume that an init container mounts from the engine's Pod to the Job's Pod. The
+// download container mounts the volume at the same path as the engine does, so an init container can prepare
+// certificates or a token for the download.
 func addVolumeOfEngine(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *corev1.PodSpec) {
 	if !shareVolume(pod, mount, from) {
 		return

@@ -115,8 +115,8 @@ func onNode(in *Input, node string, done, total int) *Input {
 	return &on
 }
 
-// jobNode names the node to which a Job downloads the weights. done is how many of the model's total nodes already have
-// the files. It is the zero value for the model's main Job.
+// jobNode names the node to which a Job downloads the weights. The total field counts the model's nodes, and the done
+// field counts the ones that already have the files. The model's main Job has the zero jobNode.
 type jobNode struct {
 	name        string
 	done, total int

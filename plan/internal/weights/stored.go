@@ -23,14 +23,15 @@ func lackedPodOrNode(last metav1.Condition) bool {
 	return last.Reason == ReasonJobCannotStart && (strings.Contains(last.Message, detailNoPod) || strings.Contains(last.Message, detailNoNode))
 }
 
-// hasProgress reports whether the stored condition's message contains a percentage for a download. downloads is the
-// start of the message that describes that download.
+// hasProgress reports whether the stored condition's message contains a percentage for a download. The downloads
+// argument is the text that describes the download, with which such a message begins.
 func hasProgress(last metav1.Condition, downloads string) bool {
 	return strings.HasPrefix(last.Message, downloads+": ")
 }
 
-// WithProgress appends the download progress from the WeightsReady condition to downloads, which is a result of
-// PodDownloads. It returns downloads unchanged if weightsReady is nil or has no progress for that Pod.
+// WithProgress appends the download progress from the WeightsReady condition to the downloads argument, which is a
+// message that PodDownloads returned. It returns that message unchanged if weightsReady is nil or has no progress for
+// the message's Pod.
 func WithProgress(downloads string, weightsReady *metav1.Condition) string {
 	if weightsReady == nil {
 		return downloads
@@ -41,8 +42,8 @@ func WithProgress(downloads string, weightsReady *metav1.Condition) string {
 	return downloads
 }
 
-// withStoredWarning returns message with the download script's warning that the stored condition appended to it, if
-// any. The warning must outlive the script's Pod.
+// withStoredWarning returns the message followed by the download script's warning, if the stored condition has such a
+// warning after the same message. The warning must outlive the script's Pod.
 func withStoredWarning(message string, last metav1.Condition) string {
 	if strings.HasPrefix(last.Message, message) {
 		return last.Message

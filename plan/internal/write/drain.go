@@ -36,8 +36,8 @@ type drainer struct {
 
 // deletions is the next step in deleting a ServingGroup or some of its role replicas.
 type deletions struct {
-	// conditional holds the deletions that fail if their Pod has changed since it was observed. A failure stops all
-	// other deletions. due holds the unconditional deletions that can happen now.
+	// The conditional field holds the deletions that fail if their Pod has changed since it was observed. Such a
+	// failure stops all other deletions. The due field holds the unconditional deletions that can happen now.
 	conditional, due []action.Action
 	// awaited names the Pods whose open requests the remaining deletions are waiting for.
 	awaited []string
@@ -80,13 +80,13 @@ func (d *drainer) reason(r *state.Replica, p *state.Pod) string {
 	return cmp.Or(d.earlier[keys[0]].Reason, d.earlier[keys[1]].Reason, d.earlier[keys[2]].Reason, reasonFinishRemoval)
 }
 
-// gracePeriod returns the grace period in seconds for a Pod's deletion, or 0 to keep the Pod's own. It cuts Gangway's
-// preStop hook short if no requests can finish, because the hook would only delay the replacement. If the Pod becomes
-// Ready in the meantime, the removal of its serving label fails with a conflict, which stops the deletion. A hung
-// engine also gets the shortest period, because it would use up any grace period.
+// gracePeriod returns the grace period in seconds for a Pod's deletion, or 0 to keep the Pod's own. It returns the
+// shortest period if no requests can finish, because Gangway's preStop hook would then only delay the replacement. If
+// the Pod becomes Ready in the meantime, the removal of its serving label fails with a conflict, which stops the
+// deletion. A hung engine also gets the shortest period, because it would use up any grace period.
 //
-// A report of zero open requests does not shorten the period. A Service that ignores the label keeps sending requests
-// until the deletion, and a shorter period would also cut the time after SIGTERM.
+// A report of zero open requests does not shorten the period, for two reasons. A Service that ignores the serving label
+// keeps sending requests until the deletion. A shorter period would also cut the time after SIGTERM.
 func (d *drainer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64 {
 	hasHook := p.Annotations[names.AnnotationDrainHook] != ""
 	const shortest, unchanged = 1, 0
@@ -113,7 +113,8 @@ func (d *drainer) isIdleAfterPredecessors(r *state.Replica, p *state.Pod) bool {
 func (d *drainer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, failed bool) string {
 	switch {
 	case d.o.FreesCapacity && d.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
-		// The freed node would go to one of the pending Pods that this plan deletes.
+		// The deletion waits, because the freed node would otherwise go to one of the pending Pods that this plan
+		// deletes.
 		return p.Name
 	case !failed && front != "" && !d.o.View.IsFront(r):
 		return front

@@ -30,9 +30,9 @@ type History struct {
 func Revisions(o *arbiter.Outcome) History {
 	h := History{Current: o.NextCurrent("")}
 	used := sync.OnceValue(func() map[string]bool { return usedRevisions(o, h.Current) })
-	// In these cases the older revisions must be written first. The update revision shows that a role was scaled only
-	// until it is written, and a new revision stops older ones from inheriting the spec's values (see
-	// revision.Inherit).
+	// Write the older revisions first if a role was scaled, or if a revision still inherits values from the spec. Once
+	// the update revision is written, it no longer shows that a role was scaled. Also, a new revision stops older ones
+	// from inheriting the spec's values (see revision.Inherit).
 	if len(o.History.Rescaled) > 0 || !o.History.IsStored() {
 		h.Before = slices.Concat(updateOlder(o, used, false), storeUpdate(o, h.Current))
 	} else {
@@ -81,9 +81,11 @@ func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
 }
 
 // updateOlder returns the updates of older ControllerRevisions. It stores what they inherit from the spec, and restores
-// the labels of those in use. It also records replica counts in them: for roles that were scaled, so that their groups
-// scale while they wait for the rollout, and for roles that were removed from the spec, because the revision that holds
-// the count may be deleted.
+// the labels of the revisions in use.
+//
+// It also records replica counts in them. The count of a role that was scaled is recorded so that its groups scale
+// while they wait for the rollout. The count of a role that was removed from the spec is recorded because the revision
+// that holds the count may be deleted.
 func updateOlder(o *arbiter.Outcome, used func() map[string]bool, optional bool) (updates []action.Action) {
 	for _, r := range slices.SortedFunc(slices.Values(o.History.Objects), byName) {
 		inherits := !slices.Contains(o.History.Stored, r)

@@ -18,8 +18,9 @@ import (
 )
 
 // servesAlone reports whether a role replica's Pod in revision rev can serve requests as soon as it is Ready, without
-// any other Pod. Such a Pod has the serving label even while it is not Ready. Load balancers add a readiness gate only
-// to Pods that a Service selects at creation, and open the gate only while the Service selects them.
+// any other Pod. Such a Pod has the serving label even while it is not Ready. The reason is that load balancers add a
+// readiness gate only to Pods that a Service selects at creation, and open the gate only while the Service selects
+// them.
 func (w *writer) servesAlone(r *state.Replica, rev *state.Revision) bool {
 	isAlone := func(rev *state.Revision) bool {
 		return rev != nil && len(rev.Template.Roles) == 1 && rev.Workers(r.Role) == 0
@@ -37,8 +38,9 @@ func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
 	return !p.Updating || !restarts
 }
 
-// RequestLabels returns only the writes that decide which Pods receive requests, for a plan that leaves the status
-// unchanged. The Pods that an autoscaler counts stay the same, because its selector is in that status.
+// RequestLabels returns only the writes that decide which Pods receive requests. It is for a plan that leaves the
+// status unchanged. It does not change which Pods an autoscaler counts, because the autoscaler's selector is in that
+// status.
 func RequestLabels(o *arbiter.Outcome) (sequences []action.Sequence) {
 	earlier := indexRemovals(o.Status.Removals)
 	selection := selectPods(o, earlier)
@@ -99,8 +101,8 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 	}
 }
 
-// writeSelection adds the update that sets a Pod's names.LabelServing to serving, or removes the label if serving is
-// "". It modifies and writes pod, which must be a copy of p.
+// writeSelection adds the update that sets a Pod's names.LabelServing label to the serving argument, or removes the
+// label if that argument is "". It modifies and writes the pod argument, which must be a copy of p.
 func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
 	delete(pod.Labels, names.LabelServing)
 	delete(pod.Annotations, podreport.AnnotationStandby)

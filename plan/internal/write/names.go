@@ -72,7 +72,8 @@ func frontReplicas(o *arbiter.Outcome, selection *Selection) (replicas []modelna
 			}
 		}
 	}
-	// A name that the route has dropped does not come back, so the revisions that a cold start would use count too.
+	// A model name that the route has dropped does not come back. So also count the revisions that a cold start would
+	// use, in order to keep their names.
 	isScaledToZero := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
 		add(rev, o.View.RequestRole, modelnames.Replica[roleRevision]{IsWanted: isScaledToZero})

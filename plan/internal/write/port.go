@@ -54,8 +54,8 @@ func (s *Selection) Reaches(g *state.Group) bool {
 	return isReached || !wasChecked
 }
 
-// hasOtherGateway reports whether the Gateway is known not to be Gangway's own. Gangway's controller can have any name,
-// but it is the only one that reports on servers.
+// hasOtherGateway reports whether the Gateway is known not to be Gangway's own. The controller name alone cannot tell,
+// because Gangway's controller can have any name. However, no other controller reports on servers.
 func hasOtherGateway(o *arbiter.Outcome) bool {
 	domain, _, _ := strings.Cut(names.GatewayController, "/")
 	controller := string(o.View.Route.ControllerName)

@@ -95,8 +95,8 @@ func (l removals) list(modelServing string) (out []workloadv1alpha1.RemovalStatu
 	return out
 }
 
-// Withdraw returns the planned status without the removals that did not start because a conditional deletion found that
-// its Pod had changed.
+// Withdraw returns the planned status without the removals that did not start. These are the removals whose conditional
+// deletion failed because the Pod had changed.
 func Withdraw(ms *workloadv1alpha1.ModelServing, st workloadv1alpha1.ModelServingStatus, sequences []action.Sequence, faults []action.Fault) workloadv1alpha1.ModelServingStatus {
 	changed, l := map[action.Object]bool{}, indexRemovals(st.Removals)
 	for _, f := range faults {

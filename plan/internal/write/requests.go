@@ -26,8 +26,8 @@ const (
 	// reportGap is how long a drain keeps waiting when the control plane or a proxy Pod stops reporting. A new leader
 	// reports well within this time.
 	reportGap = 45 * time.Second
-	// firstReport is how long a drain waits for reports from the other proxy Pods if one of them has been silent for a
-	// long time.
+	// firstReport applies if one proxy Pod has been silent for a long time. It is how long a drain then waits for
+	// reports from the other proxy Pods.
 	firstReport = 5 * time.Second
 )
 
@@ -35,8 +35,8 @@ const (
 type drainState int
 
 const (
-	// byTimer means that only gatewayRef.drainSeconds counts, because no requests are open, or the reports do not
-	// apply, are missing or are stale.
+	// byTimer means that only gatewayRef.drainSeconds determines when the drain ends. That is the case if no requests
+	// are open, or if the proxy Pods' reports do not apply, are missing or are stale.
 	byTimer drainState = iota
 	// awaited means that the drain continues, because requests are open or the proxy Pods have not yet confirmed that
 	// none are.
@@ -64,9 +64,9 @@ func (d *drainer) drainStateOf(r *state.Replica, p *state.Pod) drainState {
 	}
 }
 
-// followsReports reports whether a Pod's drain depends on the Gateway's reports: the Pod is out of service, and its
-// requests are worth waiting for. During a recovery they are not, because they may depend on the failed Pod, and the
-// model lacks capacity in the meantime.
+// followsReports reports whether a Pod's drain depends on the Gateway's reports. It does if the Pod is out of service
+// and its requests are worth waiting for. Requests are not worth waiting for during a recovery, because they may depend
+// on the failed Pod, and the model lacks capacity in the meantime.
 func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
 	if d.o.DrainLimit == 0 || p.DeletionTimestamp != nil || d.selection.valueOf(p) != "" {
 		return false
@@ -145,9 +145,9 @@ func (d *drainer) lastCount(p *state.Pod) int {
 	return 0
 }
 
-// cancelableRemovals returns the removals of the group and its role replicas that were scaled down, are wanted again,
-// and are still intact. If those removals continued, the replacements would have to wait for the open requests and then
-// load the model. A group or replica that fails requests is not worth keeping, and is left out.
+// cancelableRemovals returns the removals that can be canceled, because their group or role replica was scaled down, is
+// wanted again, and is still intact. If those removals continued, the replacements would have to wait for the open
+// requests and then load the model. A group or replica that fails requests is not worth keeping, and is left out.
 func (d *drainer) cancelableRemovals() (keys []removalKey) {
 	if d.g.LosesReplicas() || !d.g.Wanted {
 		return nil

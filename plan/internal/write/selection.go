@@ -20,21 +20,21 @@ import (
 type Selection struct {
 	// serving maps each Pod that receives requests to its value of names.LabelServing.
 	serving map[*state.Pod]string
-	// replaced lists the role replicas whose node is being terminated and whose replacement is serving. standby holds
-	// the entry Pods of the replaced replicas that still work, each with the value of names.LabelServing that it would
-	// otherwise have.
+	// The replaced field lists the role replicas whose node is being terminated and whose replacement is serving. The
+	// standby field holds the entry Pods of the replaced replicas that still work. It maps each Pod to the value of
+	// names.LabelServing that the Pod would have if it were not on standby.
 	replaced []*state.Replica
 	standby  map[*state.Pod]string
 	// counted holds one Pod from each group, so that an autoscaler can count the groups. It is nil while every group
 	// can be counted by its role replica 0.
 	counted map[*state.Pod]bool
-	// joining is true if some of the serving Pods do not have their label yet. renamed is true if some of them belong
-	// to the role under its earlier name.
+	// joining is true if some of the serving Pods do not have their serving label yet. The renamed field is true if
+	// some of the serving Pods still have the role's earlier name.
 	joining, renamed bool
 	// port is the port of the model's Service and HTTPRoute.
 	port int32
-	// reached says which groups have a server that listens on port. It is nil unless the servers' ports differ and the
-	// Gateway can reach only that port.
+	// The reached field says which groups have a server that listens on the port above. It is nil unless the servers'
+	// ports differ and the Gateway can reach only that port.
 	reached map[*state.Group]bool
 }
 
@@ -62,8 +62,8 @@ func isSelected(p *state.Pod) bool {
 // getsRequests reports whether a Pod has the serving label or is on standby, and has been Ready at some point.
 func getsRequests(p *state.Pod) bool { return (isSelected(p) || isStandby(p)) && p.HasBeenReady() }
 
-// selectPods decides which Pods receive requests. Groups are written in parallel, so Pods that still work lose their
-// serving label only after their successors have it.
+// selectPods decides which Pods receive requests. The writes for different groups run in parallel, so Pods that still
+// work lose their serving label only after their successors have that label.
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	s := Selection{counted: countedPods(o, earlier), port: o.View.Route.Backend.Port}
 	if o.Spec.GatewayRef == nil {
@@ -92,8 +92,8 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	return s
 }
 
-// add selects the targets' entry Pods with the given value of the serving label. It returns true if there are targets
-// and none of them has that value yet.
+// add selects the entry Pods of the target replicas, and records the given value as their desired serving label. It
+// returns true if there are targets and none of their entry Pods has that label value yet.
 func (s *Selection) add(targets []*state.Replica, value string) bool {
 	labeled := 0
 	for _, r := range targets {
@@ -136,9 +136,9 @@ func isUsablePrefill(o *arbiter.Outcome, r *state.Replica) bool {
 	return o.IsPrefill(r) && !engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec)
 }
 
-// keepPredecessors leaves the serving label on a group's working Pods that are about to stop. vacant holds the label
-// values that no successor has yet. All working Pods keep such a value, so that the model is never left without an
-// endpoint.
+// keepPredecessors leaves the serving label on a group's working Pods that are about to stop. The vacant argument holds
+// the label values that no successor Pod has yet. Every working Pod with one of those values keeps it too, so that the
+// model is never left without an endpoint.
 func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 	for _, r := range d.g.Replicas {
 		p := r.Entry()
@@ -156,8 +156,9 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 }
 
 // isInColdStart reports whether a Ready entry Pod must wait for the rest of its group before it receives requests.
-// Usually it would receive them while no group is serving, but for a model that scales to zero, the Gateway buffers the
-// requests instead. The wait ends at the progress deadline, after which a wrong probe is the likelier cause.
+// Usually, a Ready entry Pod would receive requests while no group is serving. For a model that scales to zero, the
+// Gateway buffers them instead. The wait ends at the progress deadline, because by then a wrong probe is a likelier
+// cause than a cold start.
 func isInColdStart(o *arbiter.Outcome, r *state.Replica) bool {
 	buffersRequests, p := o.ScaleToZeroCondition != nil && o.ScaleToZeroCondition.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
 	return buffersRequests && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))
@@ -178,8 +179,9 @@ func (s *Selection) routeInput(in route.Input) route.Input {
 	return in
 }
 
-// countedPods returns the Pods by which an autoscaler counts the groups, one for each group. It returns nil unless
-// scaling down has left a group without role replica 0, because only then does the autoscaler need a dedicated label.
+// countedPods returns one Pod of each group, so that an autoscaler can count the groups by counting these Pods. It
+// returns nil unless scaling down has left a group without role replica 0, because only then does the autoscaler need a
+// dedicated label to select the Pods.
 func countedPods(o *arbiter.Outcome, earlier removals) map[*state.Pod]bool {
 	name := status.CountedRole(o.ModelServing)
 	first := func(g *arbiter.Group) *target.Replica {

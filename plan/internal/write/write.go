@@ -112,7 +112,7 @@ func isLeftAlone(o *arbiter.Outcome, g *arbiter.Group) bool {
 	isUpdated := g.Target() == o.Update && !g.Outdated && !g.HasUnknownPods
 	isComplete := g.Available && g.Record.MinRoleReplicas == nil
 	losesObjects := g.LosesReplicas() || len(g.Surplus)+len(o.PodDeletions(g)) > 0
-	hasStuckPods := o.Stuck.Units[facts.UnitName{Group: g.Name}] // The group's gangs count stuck Pods, and the Memo would not notice when those Pods disappear.
+	hasStuckPods := o.Stuck.Units[facts.UnitName{Group: g.Name}] // The group's gangs count stuck Pods, and the Memo (the planner's cache of unchanged groups) would not notice when those Pods disappear.
 	if losesObjects || hasStuckPods {
 		return false
 	}
@@ -167,7 +167,7 @@ func (w *writer) deleteSinglePods(matches func(arbiter.Proposal) bool) {
 		case !matches(p):
 		case p.Reason == arbiter.ReasonStuck:
 			w.deletes = append(w.deletes, action.Action{Verb: action.ForceDelete, Object: p.Pod, Reason: p.Reason})
-		case p.Hung != nil: // The hung Pod's open requests would otherwise keep it for its entire grace period.
+		case p.Hung != nil: // Shorten the grace period, because the hung Pod's open requests would otherwise keep it running for the whole period.
 			w.deletes = append(w.deletes, action.Action{Verb: action.Delete, Object: p.Pod, Reason: p.Reason, GracePeriodSeconds: 1})
 		default:
 			w.delete(p.Pod, p.Reason)
@@ -245,8 +245,8 @@ func (w *writer) applyLayout(layout gang.Layout, reason string) {
 		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: pg, Reason: reasonCreate})
 	}
 	for _, pg := range layout.Update {
-		// New Pods do not depend on the update of a gang that holds quota, so a rejected update must not block a
-		// recovery.
+		// If a gang holds quota, new Pods do not depend on its update. The update is then optional, so that its
+		// rejection does not block a recovery.
 		w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pg, Reason: reasonDrift, Optional: schedulers.HoldsQuota(pg)})
 	}
 	w.gangMembers = layout.UpdatePods

@@ -80,8 +80,8 @@ func (consistentHash) Choose(key uint64, _ *prefix.Prompt, candidates []Candidat
 	if key == 0 {
 		return leastRequest{}.Choose(0, nil, candidates)
 	}
-	// Score the address first and the rank second, so that a key maps to the same Pod in proxy Pods that do not know
-	// about data-parallel ranks.
+	// Score the address first and the rank second. That way, a key maps to the same server Pod here as it does in proxy
+	// Pods that do not know about data-parallel ranks.
 	best, highest := &candidates[0], uint64(0)
 	for i := range candidates {
 		c := &candidates[i]

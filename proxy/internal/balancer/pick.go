@@ -27,7 +27,7 @@ type Candidate struct {
 	index int32
 	// slotWait is how long the request would wait in the queue for a slot on this server.
 	slotWait time.Duration
-	// own is the number of the request's own sequences that already hold slots on this server.
+	// The own field counts the sequences of this request that already hold slots on this server.
 	own int
 	// slotsByQueue is the engine's number of slots according to the queue. It is set only if other proxy Pods have
 	// filled that engine.
@@ -66,8 +66,8 @@ func (p *Picker) Pick(r *Request, now time.Time) int {
 	default:
 		candidates = inOtherReplicas(candidates, r.Tried)
 	}
-	// A retry, or a request that skips prefill, holds queue slots although the queue has not chosen its server. Prefer
-	// engines with a free slot.
+	// A retry holds queue slots although the queue has not chosen its server, and so does a request that skips prefill.
+	// For these requests, prefer engines with a free slot.
 	if r.SlotsAt != 0 && p.IsPrefixAware() {
 		candidates = p.withFreeSlots(candidates, 1, now)
 	}

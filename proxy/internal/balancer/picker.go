@@ -53,7 +53,7 @@ type Server struct {
 // changes.
 type Record struct {
 	// ID is the server's ID, as Load.ID returns it, and Rank is the server's index among the servers at its address.
-	// The exported fields and port never change.
+	// The exported fields and the port field never change.
 	ID     uint64
 	Rank   int
 	Load   *load.Server
@@ -190,8 +190,8 @@ func (p *Picker) findRecords() map[uint64]*Record {
 	return records
 }
 
-// WithPod extends a request's tried servers with all other ranks in the Pod of a failed server. It returns tried
-// unchanged if tried does not contain the failed server.
+// WithPod returns a request's list of tried servers, extended with all other ranks in the failed server's Pod. It
+// returns the list unchanged if the failed server is not in it.
 func (p *Picker) WithPod(tried []*Record, failed *Record) []*Record {
 	if !failed.Health.HasPod() || !slices.Contains(tried, failed) {
 		return tried

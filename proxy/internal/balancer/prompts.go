@@ -14,17 +14,17 @@ import (
 // which responses have ended. A proxy Pod records these events for its own calls, and receives them from the other
 // proxy Pods (its peers) for theirs.
 
-// SentPrompt tracks the prompt of one call to a server. It is zero for a call that is not announced to other proxy
-// Pods, and belongs to the call's goroutine. Every open stream has a SentPrompt, so to save memory it omits what the
-// call already knows, which is passed in a Target.
+// SentPrompt tracks the prompt of one call to a server, and belongs to the call's goroutine. It is zero for a call that
+// is not announced to other proxy Pods. Every open stream has a SentPrompt, so to save memory it omits what the call
+// already knows. The caller passes those values in a Target.
 type SentPrompt struct {
 	id       uint64
 	forecast prefix.Forecast
 	// isPending is true while the prompt counts as unprocessed work that later prompts must wait for. The Picker's
 	// mutex guards it.
 	isPending bool
-	// ignoresOutput is true if further output does not show when the prompt was processed, for example after the first
-	// output or after an error.
+	// ignoresOutput is true if any further output says nothing about when the server finished processing the prompt.
+	// That is the case, for example, after the first output or after an error.
 	ignoresOutput bool
 	// isRejected is true if the server did not process the prompt, so the prompt is not in its cache.
 	isRejected bool
@@ -67,9 +67,9 @@ func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now t
 	s.tellPeers(t, prefixsync.Notice{Prompt: prompt, TellsEnd: true, Further: further})
 }
 
-// Occupy replaces Begin for a call that occupies engine slots but has no prompt for the cache index: a call to a decode
-// server, or all or part of a list of short prompts. Without it, the other proxy Pods would assume that the engine is
-// idle. The caller holds the mutex.
+// Occupy is called instead of Begin for a call that occupies engine slots but has no prompt for the cache index. That
+// is a call to a decode server, or a call for all or part of a list of short prompts. Without Occupy, the other proxy
+// Pods would assume that the engine is idle. The caller holds the mutex.
 func (s *SentPrompt) Occupy(t Target) {
 	if !t.Picker.IsPrefixAware() || !t.Picker.config.Peers.Joined() {
 		return

@@ -98,7 +98,7 @@ func (p *Picker) QueueCountsPrompts() bool {
 }
 
 // Choose selects a server for the request that a queue is about to admit. It returns the server's ID, or 0 if any
-// server will do. only is true if the request must use that server, regardless of the server's Offer.
+// server will do. The second result is true if the request must use that server, regardless of the server's Offer.
 func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, only bool) {
 	within := p.scopeOf(&a)
 	p.shared.mu.Lock()
@@ -116,9 +116,9 @@ func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, onl
 	case a.Pinned != 0:
 		return a.Pinned, true
 	}
-	// The queue keeps one waiting list for any server and one for each server, but none for a subset of the ranks. A
-	// request that is tied to several ranks therefore stays with the rank that it gets here, even if another rank has a
-	// free slot sooner.
+	// The queue has one waiting list for requests that can use any server, and one list for each server. It has no list
+	// for a subset of the ranks. A request that is tied to several ranks therefore stays with the rank that it gets
+	// here, even if another rank has a free slot sooner.
 	isTied := own != nil || a.Rank.Made && a.Rank.Rank >= 0 && p.config.Settings.Ranks != nil
 	b := p.balancer
 	if p.config.Prefill != nil {

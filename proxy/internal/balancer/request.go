@@ -11,9 +11,10 @@ import (
 
 // Affinity holds the properties of a request that restrict it to certain servers, or make it prefer them.
 type Affinity struct {
-	// Pinned and Session are hashes of the server addresses that a stored response (of the Responses API) and a session
-	// refer to. Key is the hash for consistent hashing. If any of them is set, only one server is acceptable. If the
-	// address has several data-parallel ranks, the balancer chooses among the ranks.
+	// Pinned is the hash of the server address that a stored response (of the Responses API) refers to. Session is the
+	// hash of the server address that a session refers to. Key is the hash for consistent hashing. If any of them is
+	// set, only one server is acceptable. If the address has several data-parallel ranks, the balancer chooses among
+	// the ranks.
 	Pinned, Session, Key uint64
 	// Response is the hash of the stored response ID that a Pinned request refers to. It identifies the rank that
 	// generated the response.

@@ -72,10 +72,11 @@ func (c *Candidate) inEngine(peers int, now time.Time) int {
 	return c.Load.Sequences() - c.own + c.sequencesOfPeers(peers, now) + c.overflowOfSiblings(now)
 }
 
-// moveIfFull returns given, the server on which the queue has given a request its slots, unless other proxy Pods have
-// filled that engine and another server would respond sooner. The request's slots then move with it. The queue knows
-// only this Pod's share of each engine: shares overlap while slots are free, and they assume that each proxy Pod
-// spreads its requests evenly.
+// moveIfFull returns the server that a request should use. That is normally the given argument, the server on which the
+// queue has given the request its slots. If other proxy Pods have filled that engine and another server would respond
+// sooner, the request moves to the other server, along with its slots. The queue cannot prevent a full engine, because
+// it knows only this Pod's share of each engine. Shares overlap while slots are free, and they assume that each proxy
+// Pod spreads its requests evenly.
 func (p *Picker) moveIfFull(b Balancer, r *Request, given *Candidate, candidates []Candidate, now time.Time) *Candidate {
 	peers := p.config.Peers.Peers()
 	isTied := r.Pinned != 0 || r.Session != 0 || r.Preferred != nil

@@ -23,10 +23,10 @@ type samples struct {
 	taken      int
 }
 
-// sampleForNewVersion sometimes replaces the chosen server, if it runs the old version and has the prompt cached, with
-// a server of the new version. The probability is the new version's fraction of the candidates. Requests of one kind,
-// such as all requests with tools, often share a prefix, and would otherwise reach the new version only after the last
-// old server is gone. The caller holds the mutex.
+// sampleForNewVersion sometimes replaces the chosen server with a server of the rollout's new version. It does so only
+// if the chosen server runs the old version and has the prompt cached. The probability is the new version's fraction of
+// the candidates. Requests of one kind, such as all requests with tools, often share a prefix, and would otherwise
+// reach the new version only after the last old server is gone. The caller holds the mutex.
 func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
 	versions, count := p.config.Settings.Versions, &p.shared.samples
 	if versions == nil || prompt == nil || chosen.Version != balancing.OldVersion || !p.IsPrefixAware() {
@@ -46,8 +46,8 @@ func (p *Picker) sampleForNewVersion(chosen *Candidate, prompt *prefix.Prompt, c
 	return drawn
 }
 
-// errorSampleWindow is how long after its last server error a new-version server can be returned by
-// DrawAvoidedNewServer.
+// errorSampleWindow is how long DrawAvoidedNewServer can return a server of the rollout's new version after that
+// server's last server error.
 const errorSampleWindow = time.Minute
 
 // NoteErrorOfNewServer records that a server of a rollout's new version has returned an error that can count against
@@ -95,8 +95,8 @@ func (p *Picker) canTakeSample(s *Server, now time.Time) bool {
 
 func hasFailedVersion(c Candidate) bool { return c.Version == balancing.FailedVersion }
 
-// withoutFailedVersion removes the servers of a rollout version that has failed requests, provided that another
-// candidate has a free slot.
+// withoutFailedVersion removes the servers of a rollout version on which requests have failed. It does so only if
+// another candidate has a free slot.
 func (p *Picker) withoutFailedVersion(candidates []Candidate, hasFreeSlot func(Candidate) bool) []Candidate {
 	isBetter := func(c Candidate) bool { return !hasFailedVersion(c) && hasFreeSlot(c) }
 	if p.config.Settings.Versions == nil || !slices.ContainsFunc(candidates, isBetter) {
@@ -121,8 +121,8 @@ func (p *Picker) avoidFailedVersion(candidates []Candidate, slotsAt uint64, now 
 }
 
 // hasFreeSlot reports whether an engine would start another request immediately. It is always true if the engine's
-// number of slots is unknown. peers is the number of other proxy Pods that are assumed to have just sent as much as
-// this Pod.
+// number of slots is unknown. peers is a number of other proxy Pods, each of which is assumed to have just sent the
+// engine as much work as this Pod has.
 func (p *Picker) hasFreeSlot(c *Candidate, peers int, now time.Time) bool {
 	slots := c.slots
 	if slots == 0 && !p.shared.isPrefill && p.config.Settings.Queue.RequestsPerServer > 0 {

@@ -42,8 +42,9 @@ type Call struct {
 	awaitsEngine bool
 	// hasFallback is true if another backend gets the request when this backend fails.
 	hasFallback bool
-	// beganWhileEjected is true for the probe of an ejected server, and for calls that went to an ejected server
-	// because no better server was available. isProbe is true only for the probe.
+	// beganWhileEjected is true if the call is the probe, a request that tests whether an ejected server works again.
+	// It is also true if the call went to an ejected server because no better server was available. isProbe is true
+	// only for the probe.
 	beganWhileEjected, isProbe bool
 	// hasVerdict is true once the call's result has been counted, so that later reports are ignored. isUnattributed is
 	// true if that result is a failure that the request itself may have caused.
@@ -225,9 +226,9 @@ func (c *Call) Stalled() {
 	c.fail(Failing)
 }
 
-// noteStall counts a response that timed out after its first output, and reports whether that has happened to enough
-// consecutive responses for an ejection. The server is then treated as Failing. If it were Silent, the first token of
-// each new response would readmit it.
+// noteStall counts a response that timed out after its first output. It reports whether enough consecutive responses
+// have done so to eject the server. The server is then ejected as Failing and not as Silent, because the first token of
+// each new response would readmit a Silent server.
 func (c *Call) noteStall() (keepsStalling bool) {
 	if c.hasVerdict || c.waits.outputs == 0 {
 		return false
@@ -261,8 +262,8 @@ func (c *Call) mayBeAbortedByClient() bool {
 }
 
 // AbortShowsCrash reports whether an aborted response from a vLLM with data-parallel ranks indicates a crash. Unless a
-// client requested the abort or the engine is paused, another rank has crashed and the Pod is about to exit. The Pod's
-// /health does not show that yet.
+// client requested the abort or the engine is paused, the abort means that another rank has crashed and the Pod is
+// about to exit. The Pod's /health does not show that yet.
 func (c *Call) AbortShowsCrash() bool { return !c.mayBeAbortedByClient() && !c.server.isPaused() }
 
 // Crashed marks the server as Lost, after an aborted response has shown that its Pod crashed.

@@ -26,8 +26,8 @@ type CallLog struct {
 	crashes requestquarantine.Server
 	calls   requestquarantine.Calls
 	open    int
-	// peerAfter is the sequence number of the latest local call at the time when another proxy Pod last sent the server
-	// a prompt.
+	// peerAfter records when another proxy Pod last sent the server a prompt. Its value is the sequence number of this
+	// Pod's latest call at that moment.
 	peerAfter uint64
 	// marked holds the open calls of suspects (requests that may have crashed a server) and of the parts of split
 	// prompt lists. Other calls are only counted.
@@ -41,8 +41,8 @@ type markedCall struct {
 	isolationEnds time.Time
 }
 
-// begin assigns the call a sequence number and counts it as open. It also marks the call if the request is a suspect or
-// part of a prompt list.
+// begin assigns the call a sequence number and counts it as open. It also adds the call to log.marked if the request is
+// suspected of crashing a server, or is part of a list of prompts.
 func (log *CallLog) begin(c *Call, state requestquarantine.IsolationState, now time.Time) {
 	log.calls.Last++
 	log.open++

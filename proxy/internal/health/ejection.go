@@ -28,8 +28,8 @@ const (
 	// Policies cannot change them.
 	unavailableEjection = time.Second
 	lostEjection        = 15 * time.Second
-	// silentEjections multiplies the base ejection time for a Silent server. The ejection is longer because each failed
-	// probe makes a client wait until its timeout.
+	// silentEjections multiplies the base ejection time for a Silent server. The ejection is longer because the server
+	// is probed with a client's request, and each failed probe makes that client wait until its timeout.
 	silentEjections = 5
 )
 
@@ -70,8 +70,8 @@ func (g *Group) Ejected() (n int) {
 	return n
 }
 
-// fail counts a failure against the server, and ejects the server if necessary. It does nothing if the call already has
-// a verdict.
+// fail counts a failure against the server, and ejects the server if necessary. It does nothing if the call's result
+// has already been counted.
 func (c *Call) fail(f FailureMode) {
 	if c.hasVerdict {
 		return
@@ -160,8 +160,9 @@ func (g *Group) beginProbe(s *Server, now time.Time) {
 	}
 }
 
-// readmit ends the server's ejection if its failure mode is one that the call's response has disproved. A call that
-// began before the ejection is ignored, because it does not show that the server has recovered.
+// readmit ends the server's ejection if the server was ejected for one of the given failure modes, which the call's
+// response has disproved. A call that began before the ejection is ignored, because it does not show that the server
+// has recovered.
 func (c *Call) readmit(disproved ...FailureMode) {
 	if !c.beganWhileEjected || c.hasVerdict {
 		return
@@ -183,8 +184,8 @@ func (c *Call) readmit(disproved ...FailureMode) {
 // engine, a request that the HTTP server handles by itself, such as /health, proves nothing.
 func (c *Call) showsRecovery() bool { return c.awaitsEngine || !c.server.failedInEngine }
 
-// canSpare reports whether enough servers remain available if the candidate is ejected. Bad requests fail everywhere,
-// and must not eject all servers.
+// canSpare reports whether enough servers remain available if the candidate is ejected. The check is needed because bad
+// requests fail on every server, and must not cause all servers to be ejected.
 func (g *Group) canSpare(candidate ConfiguredServer) bool {
 	if g.config.Dispensable && candidate.streak >= g.config.Outliers.Failures {
 		return true
@@ -215,8 +216,8 @@ func (g *Group) podOf(s *Server) []*Server {
 	return all
 }
 
-// affectedServers returns the servers that a failure of s applies to: only s if bad requests can cause the failure
-// mode, and otherwise all ranks in its Pod. The caller holds the mutex.
+// affectedServers returns the servers that a failure of s applies to. If bad requests can cause the failure mode, that
+// is only s. Otherwise it is all data-parallel ranks in the same Pod as s. The caller holds the mutex.
 func (g *Group) affectedServers(f FailureMode, s *Server) []*Server {
 	if f.mayBeDueToRequests() {
 		return []*Server{s}

@@ -19,9 +19,9 @@ const (
 	isolationPollInterval = 100 * time.Millisecond
 )
 
-// AwaitIsolation makes a suspect (a request that may have crashed a server) or a part of a prompt list wait until it
-// may start on a server. It calls tryAssign repeatedly until that returns true. It returns false if the wait times out,
-// in which case the request can use any server.
+// AwaitIsolation makes a request wait until it may start on a server. It is for a request that may have crashed a
+// server, and for a part of a list of prompts. It calls tryAssign repeatedly until tryAssign returns true.
+// AwaitIsolation returns false if the wait times out, in which case the request can use any server.
 func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, tryAssign func() bool) (isAssigned bool, _ error) {
 	for deadline := time.Now().Add(maxIsolationWait); time.Now().Before(deadline); {
 		listResponded := r.ListResponded()
@@ -35,7 +35,8 @@ func AwaitIsolation(ctx context.Context, r *requestquarantine.Request, tryAssign
 		case <-ctx.Done():
 			return false, ctx.Err()
 		}
-		// In the meantime, the quarantine may have cleared or rejected a copy or another part of the request.
+		// During the wait, the quarantine may have cleared or rejected a copy of the request, or another part of its
+		// prompt list.
 		if err := r.Check(ctx); err != nil {
 			return false, err
 		}
@@ -72,8 +73,9 @@ func (g *Group) BarredFor(r *requestquarantine.Request, servers []*Server, ofPre
 	return excluded
 }
 
-// findSuspects searches the servers for open suspects (requests that may have crashed a server). taken marks the
-// servers that are isolating a different suspect. ofCopy is the server that runs an identical request, or nil.
+// findSuspects searches the servers for open suspects (requests that may have crashed a server). The result taken marks
+// the servers that are isolating a different suspect. The result ofCopy is the server that runs a request identical to
+// the given suspect, or nil.
 func (g *Group) findSuspects(suspect requestquarantine.IsolationState, servers []*Server) (taken map[*CallLog]bool, ofCopy *CallLog) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -41,8 +41,8 @@ type waitKind struct {
 	// size is the class (see classOf) of the request body's size. length is the class of the output token limit, for
 	// non-streaming responses.
 	size, length uint8
-	// sequences is the class (see classOf) of the request's number of sequences. It matters because a list with more
-	// prompts than the engine has slots takes several rounds.
+	// sequences is the class (see classOf) of the request's number of sequences. It matters because an engine needs
+	// several rounds for a request that has more prompts than the engine has slots.
 	sequences uint8
 }
 
@@ -93,7 +93,7 @@ func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 	if kind.awaits == wholeResponse {
 		return prompt + assumedMean, prompt + assumedLongest
 	}
-	// This kind has not been measured, so use the other kinds to tell whether the model is slow.
+	// This kind of wait has not been measured, so use the other kinds of wait to tell whether the model is slow.
 	var slowest time.Duration
 	for _, l := range all {
 		slowest = max(slowest, l.mean)
@@ -111,8 +111,8 @@ func (all latencies) longestOfAll() (longest time.Duration) {
 	return longest
 }
 
-// assumedPromptTime returns the assumed time to process a prompt of a size class. It allows one second for each whole
-// smallBody in the largest body of the class, up to assumedLongest.
+// assumedPromptTime returns the assumed time to process a prompt of a size class. It allows one second for every full
+// smallBody bytes in the largest request body of the class. The result is at most assumedLongest.
 func assumedPromptTime(size uint8) time.Duration {
 	seconds := int64(1)<<(2*size) - 1
 	return time.Duration(min(seconds, int64(assumedLongest/time.Second))) * time.Second

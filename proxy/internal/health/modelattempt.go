@@ -61,9 +61,10 @@ func (a ModelAttempt) EndProbe() {
 	}
 }
 
-// NoteNoResponse records that a request has left the model without a response. The model is considered frozen if
-// several requests have left while all its servers had work but sent no output to any client. That silence must outlast
-// the slowest kind of request, because non-streaming requests can occupy all slots.
+// NoteNoResponse records that a request has stopped waiting for the model without getting a response. The model is
+// considered frozen if several requests have done so while all its servers had work but sent no output to any client.
+// That silence must last longer than the slowest kind of request takes, because non-streaming requests can occupy all
+// slots.
 func (a ModelAttempt) NoteNoResponse() {
 	g, now := a.group, time.Now()
 	g.mu.Lock()

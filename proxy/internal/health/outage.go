@@ -26,8 +26,8 @@ func (g *Group) keepDespiteFailure(s *Server, f FailureMode, now time.Time) {
 		s.keptSince = now
 	}
 	s.keptWith = max(s.keptWith, f)
-	// The time until the next probe grows with the duration of the problem rather than the number of failures, because
-	// many clients give up at once.
+	// The time until the next probe grows with the duration of the problem. It does not depend on the number of
+	// failures, because many clients give up at once.
 	first, longest := g.ejectionTimes(s.keptWith)
 	g.nextProbe = now.Add(min(max(first, now.Sub(s.keptSince)), longest))
 	if f == Silent && g.hasFallbackRequests && !g.config.NeedsPrefill && !s.isExamined {
@@ -36,8 +36,9 @@ func (g *Group) keepDespiteFailure(s *Server, f FailureMode, now time.Time) {
 	}
 }
 
-// examine asks a server for a token after the server was found Silent but could not be ejected. A client may merely
-// have given up on a long response, and that must not make a healthy model unavailable to other clients.
+// examine tests whether a server still works by asking it to generate a token. It is used if the server was found
+// Silent but could not be ejected. A client may merely have given up on a long response, and that must not make a
+// healthy model unavailable to other clients.
 func (s *Server) examine(settings WatchSettings) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -66,8 +67,9 @@ func (s *Server) noteFailedClient(client string) {
 	}
 }
 
-// Outage is the degree of certainty that a server cannot serve requests. Each degree implies the lower degrees. The
-// more requests a decision diverts from a model, the higher the degree that all of the model's servers must have.
+// Outage is the degree of certainty that a server cannot serve requests. Each degree implies the lower degrees. A
+// decision to divert requests from a model requires all of its servers to have reached a certain degree. The more
+// requests the decision affects, the higher that degree is.
 type Outage int
 
 const (
@@ -79,10 +81,11 @@ const (
 	// ForSomeClients means that the server has failed for only a few clients. Their requests may be to blame, as with a
 	// broken adapter, so other clients still try the server.
 	ForSomeClients
-	// ForAllClients means that new requests from any client are kept away, although a running examination can still
-	// show that the silent server works.
+	// ForAllClients means that new requests from any client are kept away from the server. If the server is silent, an
+	// examination that is in progress can still show that it works.
 	ForAllClients
-	// Confirmed is the highest degree. It allows a queue to give up on all its waiting requests at once.
+	// Confirmed is the highest degree of certainty that the server cannot serve requests. It allows a queue to give up
+	// on all its waiting requests at once.
 	Confirmed
 )
 
@@ -104,9 +107,9 @@ func (s *Server) outage() Outage {
 	return Confirmed
 }
 
-// allServersMatch reports whether condition is true for every server that is not draining. It returns false if there
-// are no such servers, because the endpoints then determine whether the model is scaled to zero or gone. The caller
-// holds the mutex.
+// allServersMatch reports whether the condition function returns true for every server that is not draining. It returns
+// false if there are no such servers, because the endpoints then determine whether the model is scaled to zero or gone.
+// The caller holds the mutex.
 func (g *Group) allServersMatch(condition func(*Server) bool) bool {
 	hasServers := false
 	for _, m := range g.config.Servers {
@@ -125,8 +128,8 @@ func (g *Group) allServersMatch(condition func(*Server) bool) bool {
 // holds the mutex.
 func (g *Group) isProbeDue(now time.Time) bool {
 	isAvoided := func(s *Server) bool { return s.AvoidedFor(now) != Healthy }
-	// A client without a timeout can wait at a frozen engine forever, so an open probe blocks the next probe only for a
-	// limited time.
+	// An open probe request blocks the next probe only for a limited time, because a client without a timeout can wait
+	// at a frozen engine forever.
 	hasOpenProbe := now.Sub(g.probeBegan) < g.config.Outliers.MaxEjection()
 	return !hasOpenProbe && !now.Before(g.nextProbe) && !g.allServersMatch(isAvoided)
 }

@@ -152,16 +152,16 @@ type Server struct {
 	// lastSuccess is when the engine last completed a response, and lastClient is the client that got that response.
 	lastSuccess time.Time
 	lastClient  string
-	// abandoned counts the requests whose clients have given up since the engine's last output, each after waiting
-	// longer than the mean.
+	// abandoned counts the requests whose clients have given up since the engine's last output, each after a longer
+	// wait than the mean wait.
 	abandoned int
 
 	// ejectedFor is the reason for the server's ejection, or Healthy if it is not ejected. An ejected server gets one
 	// request as a probe at nextProbe.
 	ejectedFor FailureMode
 	nextProbe  time.Time
-	// keptWith is the failure mode for which the server would have been ejected at keptSince, had enough other servers
-	// been left. Otherwise it is Healthy.
+	// keptWith is the failure mode of a server that was kept in service only because too few other servers were left,
+	// and keptSince is when the server would have been ejected. In other cases, keptWith is Healthy.
 	keptWith  FailureMode
 	keptSince time.Time
 	// failedClients lists the clients whose requests have failed since the last complete response, up to
@@ -210,8 +210,8 @@ func (s *Server) AwaitsProbe(now time.Time) bool {
 }
 
 // IsAvailable reports whether the server can take over another server's requests. An ejection for Failing or Silent
-// expires if no probe arrives, because session affinity can leave a server without requests. The caller holds the
-// mutex.
+// expires if no request arrives to probe the server, because session affinity can leave a server without requests. The
+// caller holds the mutex.
 func (s *Server) IsAvailable() bool {
 	expired := s.ejectedFor.mayBeDueToRequests() && time.Since(s.nextProbe) > s.group.config.Outliers.MaxEjection()
 	return (s.ejectedFor == Healthy || expired) && !s.failsCheck()

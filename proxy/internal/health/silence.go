@@ -17,9 +17,9 @@ const (
 	// minSilentWait is the shortest wait that can count against a server, however fast the model is. A client that
 	// disconnects sooner has simply changed its mind.
 	minSilentWait = 400 * time.Millisecond
-	// maxAbandoned is how many consecutive clients must give up, each after more than the mean wait, before a server is
-	// considered frozen. If waits vary widely, the clients' timeout can be within the usual range, and no single client
-	// would ever reveal a frozen server.
+	// maxAbandoned is how many consecutive clients must give up, each after waiting longer than the mean wait time,
+	// before a server is considered frozen. This count is needed if wait times vary widely. The clients' timeout can
+	// then be within the usual range, and no single client would ever reveal a frozen server.
 	maxAbandoned = 3
 )
 
@@ -54,8 +54,8 @@ func (c *Call) waitKind() waitKind {
 // that prefill took.
 func (c *Call) RestartWait() { c.waitingSince = time.Since(c.server.created) }
 
-// SilenceObserver returns a separate Call with which another goroutine can report that the server has been silent from
-// now on. The returned Call counts as ended.
+// SilenceObserver returns a separate Call with which another goroutine can report that the server has been silent. The
+// silence is measured from now. The returned Call counts as ended.
 func (c *Call) SilenceObserver(asked *responsewatch.Call, r *http.Request, ofPrefill bool) Call {
 	return Call{
 		server: c.server, draining: c.draining, number: c.number, ended: true,
@@ -148,8 +148,8 @@ func (c *Call) GivenUp() {
 }
 
 // noteAbandoned records that a client gave up after waiting without output, and reports whether the server appears to
-// be frozen. It ignores a wait that does not exceed the mean for its kind, or twice the mean gap between the call's own
-// outputs.
+// be frozen. It ignores a wait that is no longer than the mean for that kind of wait (see waitKind). It also ignores a
+// wait of at most twice the mean gap between the call's own outputs.
 func (c *Call) noteAbandoned(waited time.Duration) bool {
 	s := c.server
 	s.group.mu.Lock()

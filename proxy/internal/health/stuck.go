@@ -31,8 +31,8 @@ func (s *Server) IsPortStuck(timeout time.Duration) bool {
 	return !hasOutput && (slices.Contains(found, inferenceprobe.Frozen) || slices.Contains(found, inferenceprobe.Unknown))
 }
 
-// EjectPort ejects all ranks of a stuck port as Silent, if enough other servers are left. New requests would otherwise
-// wait there until the next examination has ended.
+// EjectPort ejects all ranks of a stuck port with the reason Silent, if enough other servers are left. New requests
+// would otherwise wait at that port until the next check of its engine has ended.
 func (s *Server) EjectPort() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()

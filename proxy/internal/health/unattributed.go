@@ -14,8 +14,8 @@ import (
 // or the request yet.
 type serverUnattributedFailures struct {
 	count int
-	// untested is the number of these failures whose requests could not be retried on another server. since is when the
-	// first of them happened, and client sent the request of the latest.
+	// untested is the number of these failures whose requests could not be retried on another server. The since field
+	// is the time of the first such failure, and the client field is the client whose request had the latest one.
 	untested int
 	since    time.Time
 	client   string
@@ -83,8 +83,8 @@ func (all *UnattributedFailures) AttributeWithoutResponse(client string) {
 }
 
 // addUntested records an unattributed failure whose request could not be retried on another server, for example because
-// of side effects. Once one client's bad requests can no longer explain these failures, or if the client is unknown, it
-// returns their number. Otherwise it returns 0.
+// of side effects. It returns 0 while one client's bad requests could still explain all such failures. Once they
+// cannot, or if the client is unknown, it returns the number of these failures.
 func (s *Server) addUntested(client string) int {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()

@@ -14,16 +14,17 @@ import (
 )
 
 // A client that gets keep-alives never times out, and so would wait at a frozen engine forever. The proxy therefore
-// watches each server that has calls from these clients, with one timer for all of the calls. After one period without
-// output for any client, it examines the engine for another period. The package comment describes the consequences.
+// watches each server that has calls from these clients, with one timer for all of the calls. If the engine produces no
+// output for any client during one WatchSettings.Period, the proxy examines the engine for another period. The package
+// comment describes the consequences.
 
 const (
 	// MinWatchPeriod is the minimum for WatchSettings.Period. A working engine's counters must change within that time,
 	// even while it processes a long prompt.
 	MinWatchPeriod = 10 * time.Second
-	// lastExamination is the number of consecutive failed examinations after which even the calls that cannot move to
-	// another server are ended. These calls wait longer than the others, because an engine can pause and then continue,
-	// for example when it compiles a kernel.
+	// lastExamination is the number of consecutive examinations that must find no activity in an engine before even the
+	// calls that cannot move to another server are ended. These calls wait longer than the others, because an engine
+	// can pause and then continue, for example when it compiles a kernel.
 	lastExamination = 3
 )
 
@@ -36,8 +37,8 @@ type WatchSettings struct {
 	Model string
 }
 
-// watch detects that a server is frozen while it has calls whose clients get keep-alives. The Group's mutex guards it.
-// noteOutput, remove and resume do nothing on a nil watch.
+// watch detects that a server has frozen while the clients of its calls are receiving keep-alives. The Group's mutex
+// guards it. The methods noteOutput, remove and resume do nothing on a nil watch.
 type watch struct {
 	server *Server
 	period time.Duration
@@ -165,9 +166,9 @@ func (w *watch) applyExamination(found inferenceprobe.Activity) {
 	}
 }
 
-// stall handles an examination that found no activity. It marks the server as Silent and stops the keep-alives. If the
-// engine is known to be frozen, it also cancels the calls without output that can move elsewhere and, after
-// lastExamination, the other calls.
+// stall handles an examination of the engine that found no activity. It marks the server as Silent and stops the
+// keep-alives. If the engine is known to be frozen, stall also cancels the calls that have no output and can move
+// elsewhere. After lastExamination consecutive failed examinations, it cancels the other calls to a frozen engine too.
 func (w *watch) stall(isFrozen bool) {
 	s := w.server
 	w.stalls++

@@ -11,8 +11,9 @@ import (
 // that the engine has not started) is full. The proxy Pods learn of each other's backlogs through
 // demand.Claim.Fillable. That keeps lower priorities out of the engines, and determines how the windows are divided.
 
-// maxBacklogRatio limits how much more weight one proxy Pod's backlog can have than another's. A client with far more
-// connections than a client of another proxy Pod therefore gets only twice the prompt throughput.
+// maxBacklogRatio limits how much more weight one proxy Pod's backlog can have than another's when the servers' windows
+// are divided. Even if a client has far more connections than a client of another proxy Pod, it gets only twice that
+// client's prompt throughput.
 const maxBacklogRatio = 2
 
 // NoteBacklog records the highest priority whose requests are waiting because the servers' prompt windows are full, or
@@ -24,14 +25,15 @@ func (b *Backend) NoteBacklog(upTo int) {
 }
 
 type backlog struct {
-	// upTo is the priority that was last passed to NoteBacklog, and latelyUpTo is the highest since the last load
-	// report. Reports use latelyUpTo, because among many servers, some window often has free space for a moment.
+	// upTo is the priority that was last passed to NoteBacklog, and latelyUpTo is the highest such priority since the
+	// last load report. Reports use latelyUpTo, because with many servers, one of them often has free space in its
+	// prompt window for a moment.
 	upTo, latelyUpTo int
 }
 
-// sampleFillable returns demand.Claim.Fillable for a priority that claims the given number of slots. It is how many of
-// these slots the requests can fill while they wait for the prompt windows, or 0 if there is no backlog or no other
-// proxy Pod.
+// sampleFillable returns demand.Claim.Fillable for a priority that asks for the given number of slots. The result is
+// how many of these slots its requests can fill while they wait for space in the servers' prompt windows. It is 0 if
+// there is no backlog or no other proxy Pod.
 func (b *Backend) sampleFillable(c *slotDemand, claimed int) int {
 	held := 0
 	for s := range b.busy {
@@ -52,12 +54,12 @@ func (b *Backend) sampleFillable(c *slotDemand, claimed int) int {
 // windowFraction returns the fraction of each server's prompt window that this proxy Pod may fill.
 //
 // Proxy Pods with requests get equal fractions. If they have backlogs, the fractions are proportional to the backlogs,
-// within maxBacklogRatio. Otherwise a job's backlog could pile up in one proxy Pod by chance, and its requests would
-// wait far longer there.
+// within maxBacklogRatio. If the fractions stayed equal, a job's backlog could pile up in one proxy Pod by chance, and
+// its requests would wait far longer there.
 func (b *Backend) windowFraction() float64 {
 	a, isFresh := b.Advice(time.Now())
-	// Use equal fractions until the advice shows this Pod's own backlog, because it does not show the other Pods'
-	// backlogs any sooner.
+	// Give each proxy Pod an equal fraction until the control plane's advice shows this Pod's own backlog. The advice
+	// does not show the other Pods' backlogs any sooner.
 	if !isFresh || !a.HasPeers() || !slices.ContainsFunc(a.SlotClaims[a.Own], demand.Claim.WaitsForPrompts) {
 		return 1 / float64(b.activeProxies())
 	}

@@ -46,7 +46,8 @@ func (b *Backend) addOccupants(o occupancy) {
 }
 
 // ofPod returns the number of requests and unread KV cache transfers at a Pod's IP addresses, and whether the Pod can
-// get new requests. It ignores foreignPorts.
+// get new requests. It ignores the servers on foreignPorts, which are the ports at those addresses that belong to other
+// Pods.
 func (o occupancy) ofPod(ips []string, foreignPorts []int32) (requests int, canGetMore bool) {
 	for _, ip := range ips {
 		for _, server := range o[ip] {

@@ -12,9 +12,10 @@ func (b *Backend) SetLoadQueryHandler(handler func(*demand.Survey)) {
 	b.loadQueryHandler.Store(&handler)
 }
 
-// runLoadQuery computes the result of the control plane's per-server load query, once for each query time. Later
-// reports repeat that result until the query ends, so they do not cause writes. The caller must not hold the mutex,
-// because the handler locks the backend cluster's mutex, which must be locked first.
+// runLoadQuery computes the result of the control plane's query for the load of each server. It does so once per query,
+// which the asked argument identifies by its time. Later load reports repeat that result until the query ends, so they
+// do not cause writes. The caller must not hold b's mutex, because the query's handler locks the backend cluster's
+// mutex, which must be locked first.
 func (b *Backend) runLoadQuery(asked time.Time) {
 	switch handler := b.loadQueryHandler.Load(); {
 	case asked.IsZero(), handler == nil:

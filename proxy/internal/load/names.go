@@ -49,11 +49,12 @@ func (n *names) countUnserved(r unservedRequest, sign int) {
 	}
 }
 
-// sample returns the load by model name, for demand.Load.ByName. whole covers all sequences of the period, and reported
-// is their smoothed number. counts covers all unserved sequences, of which whole includes only a part.
+// sample returns the load by model name, for demand.Load.ByName. The whole argument covers all sequences of the period,
+// and the reported argument is their smoothed number. The counts argument covers all unserved sequences, only some of
+// which are included in the whole argument.
 //
-// Each name gets a proportional part of reported. Numbers that are smoothed separately would not add up, and the
-// autoscaler would mistake the difference for requests that any replica can serve.
+// Each name gets a proportional part of the reported number. Numbers that are smoothed separately would not add up, and
+// the autoscaler would mistake the difference for requests that any replica can serve.
 func (n *names) sample(whole demand.Sample, reported int, counts unservedSum, p period) map[string]int {
 	if len(n.byName) == 0 {
 		return nil

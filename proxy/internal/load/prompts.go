@@ -148,8 +148,8 @@ func (q *promptQueue) left(bytesPerSecond float64, now time.Time) float64 {
 }
 
 // PromptsAhead returns how many bytes of prompts a server is expected to compute before it starts a new request's
-// prompt. If the request must first wait for a slot, slotWait is added as the bytes that could be computed in that
-// time.
+// prompt. If the request must first wait for a slot, the result also includes the bytes that the server could compute
+// during slotWait.
 func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time) float64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -157,10 +157,10 @@ func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time)
 	return s.prompts.left(speed, now) + slotWait.Seconds()*speed
 }
 
-// StreamedBacklog returns the bytes that a server has yet to process, counting this proxy's prompts that are longer
-// than minSize. It counts only streaming requests, because only their first token shows whether the server is still
-// busy with the prompt. For the same reason, an overdue prompt counts as nearly done. A wrong estimate therefore cannot
-// leave the server idle.
+// StreamedBacklog returns the prompt bytes that a server has yet to process. It counts only this proxy's prompts that
+// are longer than minSize and belong to streaming requests. Only for a streaming request does the first token show
+// whether the server is still busy with the prompt. For the same reason, an overdue prompt counts as nearly done. A
+// wrong estimate therefore cannot leave the server idle.
 func (b *Backend) StreamedBacklog(s *Server, minSize int, now time.Time) (bytes float64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

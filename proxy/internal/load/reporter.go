@@ -14,8 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
-// quietFailures is the number of consecutive failed load reports at which the failure is logged. A few reports fail
-// whenever the proxy connects.
+// quietFailures is how many load reports must fail in a row before the failure is logged. Earlier failures are not
+// logged, because a few reports fail whenever the proxy connects.
 const quietFailures = 15
 
 // State lets two parts of the proxy that are unrelated to load (Valkey and the audit log) send their state along with

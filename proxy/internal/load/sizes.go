@@ -88,8 +88,8 @@ func (b *Backend) HasDemand() bool {
 	return len(b.busy) > 0 || slices.ContainsFunc(b.advice.Load().SlotClaims, func(claims []demand.Claim) bool { return len(claims) > 0 })
 }
 
-// WantsMoreOf reports whether requests are waiting in the queue while this proxy Pod is using its part of the server's
-// slots. If that part is not used, the requests are waiting for another server.
+// WantsMoreOf reports whether requests are waiting in the queue while this proxy Pod is using its share of the server's
+// slots. If the Pod is not using that share, the requests are waiting for another server.
 func (b *Backend) WantsMoreOf(s *Server) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -97,7 +97,8 @@ func (b *Backend) WantsMoreOf(s *Server) bool {
 		return false
 	}
 	part := b.capacity.Unreserved(b.sizes.byServer[s].slots) / max(1, len(b.advice.Load().SlotClaims))
-	// Half of the slots is enough, because a request that needs many slots can wait while some are free.
+	// It is enough that this proxy Pod uses half of its part of the slots, because a request that needs many slots can
+	// be waiting while some are free.
 	return s.Slots() > 0 && 2*s.Slots() >= part
 }
 

@@ -14,8 +14,9 @@ const adviceLifetime = 5 * demand.Interval
 // advice is the control plane's latest response to this proxy Pod's load reports for one backend.
 type advice struct {
 	*demand.BackendAdvice
-	// confirmed is when the advice last included the slot claims that this proxy Pod had just reported, or had no
-	// peers. A control plane that cannot reach the API server keeps responding, but with old claims.
+	// confirmed is the last time that the advice either included the slot claims that this proxy Pod had just reported,
+	// or showed that the Pod has no peers. A response alone is not enough, because a control plane that cannot reach
+	// the API server keeps responding, but with old claims.
 	confirmed time.Time
 }
 
@@ -42,8 +43,8 @@ func (b *Backend) advise(a demand.BackendAdvice) {
 	b.advice.Store(&next)
 }
 
-// isAdvised reports whether a slot claim in the advice matches a claim that was reported. It ignores Fillable, which
-// the control plane of an earlier release omits.
+// isAdvised reports whether a slot claim in the control plane's advice matches a claim that was reported. It ignores
+// the Fillable field, which the control plane of an earlier release omits.
 func isAdvised(reported, advised demand.Claim) bool {
 	reported.Fillable, advised.Fillable = 0, 0
 	return reported == advised
@@ -107,9 +108,10 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 	return b.reported[0]
 }
 
-// limitClaim caps a slot claim to hide the fluctuations of a long backlog, which do not change how slots are divided.
-// The cap is twice the backend's slots, because another proxy Pod may use servers that this Pod has ejected. stuck, the
-// slots occupied on stalled or removed servers (see stuckClaims), is added to the cap.
+// limitClaim caps the number of slots that this proxy Pod asks for. That hides the fluctuations of a long backlog,
+// which do not change how slots are divided. The cap is twice the backend's slots, because another proxy Pod may use
+// servers that this Pod has ejected. The stuck argument, the number of slots that are occupied on stalled or removed
+// servers (see stuckClaims), is added to the cap.
 func (b *Backend) limitClaim(slots float64, stuck int) float64 {
 	if b.capacity == nil || b.capacity.Slots() == 0 {
 		return slots
@@ -157,9 +159,10 @@ func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 	return claims
 }
 
-// isGrantedAnyway reports whether the slots belong to a priority that floods the backend (its requests want at least
-// twice the backend's slots), and fit within this proxy Pod's equal part of a server. Claiming them separately would
-// only shift the slots of all proxy Pods, and move conversations away from their caches.
+// isGrantedAnyway reports whether the given slots meet two conditions. They belong to a priority that floods the
+// backend, which means that its requests want at least twice the backend's slots. They also fit within this proxy Pod's
+// equal share of a server's slots. Claiming them separately would only shift the slots of all proxy Pods, and move
+// conversations away from their caches.
 func (b *Backend) isGrantedAnyway(held Slots) bool {
 	isFlood := b.slotDemandOf(held.Priority).slots.value >= 2*b.capacity.Slots()
 	return isFlood && held.Count*len(b.advice.Load().SlotClaims) <= b.capacity.PerServer

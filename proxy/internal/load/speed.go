@@ -22,8 +22,8 @@ type promptSpeed struct {
 	bytes, seconds float64
 	// fastest tracks the lowest times of non-streaming responses, in seconds per byte of prompt.
 	fastest float64
-	// wholeResponses is a decaying count of the non-streaming responses. Streams make it decay too, so that an outdated
-	// value of fastest stops being used.
+	// wholeResponses is a decaying count of the non-streaming responses. It also decays with each stream, so that the
+	// fastest field stops being used once its value is outdated.
 	wholeResponses float64
 }
 
@@ -35,8 +35,8 @@ func (s *promptSpeed) addFirstToken(uncached int, took time.Duration) {
 }
 
 // addWholeResponse records the duration of a non-streaming response, which includes generating the output. The
-// responses that are fastest for their prompt size have generated the least, and so come closest to the time for the
-// prompt alone.
+// responses that are fastest for their prompt size have generated the least output, so their durations come closest to
+// the time for processing the prompt alone.
 func (s *promptSpeed) addWholeResponse(uncached int, took time.Duration) {
 	perByte := took.Seconds() / float64(max(1, uncached))
 	s.wholeResponses += 1 - s.wholeResponses/speedSamples

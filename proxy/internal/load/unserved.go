@@ -53,8 +53,8 @@ type equalRequests struct {
 // unservedSum counts the work that was rejected or went to a fallback, measured either in requests or in sequences.
 type unservedSum struct{ rejected, fellBack int }
 
-// extraDemand returns how much unserved work counts as load, in addition to the open and waiting work in present.
-// Fallbacks count fully, whereas rejections are capped by maxRejectedFactor.
+// extraDemand returns how much unserved work counts as load, in addition to the open and waiting work in the present
+// argument. Work that went to a fallback counts fully, whereas rejected work is capped by maxRejectedFactor.
 func (s unservedSum) extraDemand(present demand.Sample) float64 {
 	return float64(s.fellBack) + min(float64(s.rejected), maxRejectedFactor*max(1, present.Open+present.Waiting))
 }

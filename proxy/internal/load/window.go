@@ -16,15 +16,17 @@ import (
 // NoPriority is a sentinel that is lower than every request priority.
 const NoPriority = math.MinInt
 
-// excessReadings is roughly how many readings of the engine's metrics it takes to compensate for an overfilled window.
+// excessReadings is roughly how many readings of the engine's metrics it takes to compensate for a prompt that has
+// overfilled the server's prompt window.
 const excessReadings = 4
 
 // unreadPrompt is the prompt of a request that has had no output yet, and so counts in a server's window. The Backend's
 // mutex guards it.
 type unreadPrompt struct {
 	size, sequences, priority int
-	// at is the server that has the prompt, and sent is when it got the prompt. at is nil once the prompt has left the
-	// window, for example because a later prompt's output showed that it was read.
+	// The at field is the server that has the prompt, and the sent field is when that server got it. The at field is
+	// nil once the prompt has left the window, for example because a later prompt's output showed that the engine had
+	// read this prompt.
 	at   *Server
 	sent time.Time
 	// readBefore is the engine's Gauges.Read at the time when the prompt was sent.
@@ -36,9 +38,9 @@ type unreadPrompt struct {
 type window struct {
 	// limit is this proxy Pod's part of the window, in bytes. It is 0 if the server has no window.
 	limit int
-	// excess is subtracted from limit to compensate for the last prompt, which overfills the window. Without it, a
-	// limit of one and a half prompts would admit as much as a limit of two, and dividing the window among the proxy
-	// Pods would have little effect.
+	// The excess field is subtracted from the limit field to compensate for the last prompt, which overfills the
+	// window. Without it, a limit of one and a half prompts would admit as many prompts as a limit of two. Dividing the
+	// window among the proxy Pods would then have little effect.
 	excess int
 	// onFull gets a non-blocking signal whenever the window is found full.
 	onFull chan<- struct{}
@@ -71,9 +73,9 @@ func (w *window) setBegun(begun int) {
 	w.begun, w.waitingSize = begun, waitingSize
 }
 
-// fullUpTo returns the highest priority for which the window is full, or NoPriority. Lower-priority prompts do not
-// count against a request. So a higher-priority chat goes to the engine immediately, and waits only for the prompts
-// that are already there.
+// fullUpTo returns the highest priority for which the window is full, or NoPriority. Prompts with a lower priority than
+// a request do not count when deciding whether the window is full for that request. So a higher-priority chat goes to
+// the engine immediately, and waits only for the prompts that are already there.
 func (w *window) fullUpTo() int {
 	full := NoPriority
 	limit := w.limit - min(w.excess, w.limit/2)
@@ -114,7 +116,8 @@ func (s *Server) publishWindow() {
 func (s *Server) FullUpTo() int { return int(s.published.fullUpTo.Load()) }
 
 // SetWindow sets a server's window: the bytes of prompts that all proxy Pods together may have waiting in its engine. A
-// size of 0 removes the limit. Whenever this Pod's part is full, onFull gets a signal, unless sending would block.
+// size of 0 removes the limit. Whenever this Pod's share of the window is full, a signal is sent to onFull, unless
+// sending would block.
 func (b *Backend) SetWindow(s *Server, size int, onFull chan<- struct{}) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -152,9 +155,10 @@ type Gauges struct {
 // countBegun estimates how many of the window's prompts the engine has started. A non-streaming response shows nothing
 // until its end, so only the engine's gauges can tell.
 //
-// The waiting sequences are the newest. So a prompt has started once at least g.Waiting sequences were sent after it.
-// This proxy Pod knows its own later sequences. It estimates the other Pods' sequences by assuming that all Pods sent
-// equal parts of what the engine has read in the meantime.
+// The sequences that wait in the engine are the newest ones. A prompt has therefore started once at least g.Waiting
+// sequences were sent after it. This proxy Pod knows how many sequences it has sent since the prompt. To estimate how
+// many the other Pods have sent, it assumes that all Pods contributed equally to the prompts that the engine has
+// processed in the meantime.
 func (w *window) countBegun(g Gauges, partOfOthers float64) int {
 	size, sequences := 0, 0
 	for _, p := range w.prompts {
@@ -236,7 +240,7 @@ func (w *Work) NoteOutput() {
 	p := w.unread.Swap(nil)
 	for p != nil && p.at != nil {
 		window := &p.at.window
-		if window.begun == 0 { // If begun is above 0, a metrics reading has already counted the oldest prompt as started.
+		if window.begun == 0 { // If window.begun is above 0, a metrics reading has already counted the oldest prompt as started.
 			window.begunSize += window.prompts[0].size
 		}
 		window.prompts[0].leave()
@@ -262,8 +266,8 @@ func (p *unreadPrompt) moveTo(s *Server) {
 	s.publishWindow()
 }
 
-// leave removes the prompt from its server's window. It does not count the prompt as started, because a prompt also
-// leaves when it is rejected or goes to another server.
+// leave removes the prompt from the window that tracks its server's unread prompts. It does not count the prompt as
+// started, because it is also called when the prompt is rejected or goes to another server.
 func (p *unreadPrompt) leave() {
 	if p.at == nil {
 		return

@@ -29,11 +29,11 @@ type Work struct {
 	server *Server
 	// started is when the work was given its slots, and called is when its last call began.
 	started, called time.Time
-	// prompt is the Prompt of the last call until its first output, and promptSent is when that call began.
+	// The prompt field holds the last call's Prompt until that call's first output. promptSent is when that call began.
 	prompt     Prompt
 	promptSent time.Time
-	// unread is the work's prompt while that counts in a server's prompt window, or nil. It can be read without the
-	// mutex.
+	// unread points to the work's prompt while that prompt counts in a server's prompt window, and is nil otherwise.
+	// The field can be read without the mutex.
 	unread atomic.Pointer[unreadPrompt]
 }
 
@@ -41,8 +41,8 @@ type Work struct {
 type Weight struct {
 	// Sequences is the number of sequences that the request starts in the engine. 0 counts as 1.
 	Sequences int
-	// LaterSequences applies to one part of a split prompt list, and counts the sequences of the parts that follow. The
-	// autoscaler sees them as waiting.
+	// LaterSequences is used when a list of prompts is split into parts. It counts the sequences of the parts that
+	// follow this one. The autoscaler sees them as waiting.
 	LaterSequences int
 	// RestrictedTo is the model or adapter name that the request asks for, if only some servers serve that name.
 	// Otherwise it is empty.
@@ -75,8 +75,8 @@ func (w *Work) Wait(slots Slots) {
 	w.update(func() { w.waiting, w.buffered, w.slots = true, false, slots })
 }
 
-// Buffer notes that the work waits in the proxy instead of in an engine of the given role. Load reports count it as they would
-// count it in that engine, so buffering does not change autoscaling.
+// Buffer notes that the work waits in the proxy instead of in an engine of the given role. Load reports count the work
+// as if it were in that engine, so buffering does not change autoscaling.
 func (w *Work) Buffer(role demand.Role) {
 	w.update(func() { w.buffered, w.bufferedFor = true, role })
 }
@@ -102,8 +102,8 @@ func (w *Work) Finish() {
 	})
 }
 
-// DropLaterSequences stops counting Weight.LaterSequences for this part of a prompt list, because the next part counts
-// them from now on.
+// DropLaterSequences sets Weight.LaterSequences to 0 for this part of a split prompt list, because the next part counts
+// those sequences from now on.
 func (w *Work) DropLaterSequences() {
 	w.update(func() { w.weight.LaterSequences = 0 })
 }

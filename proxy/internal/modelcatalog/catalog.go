@@ -26,7 +26,7 @@ const (
 )
 
 // Catalog caches the model lists of engines. It persists across configurations, so a model that is scaled to zero keeps
-// its card.
+// the entry that its engine last listed for it.
 type Catalog struct {
 	// fetches is a semaphore with one element for each in-flight request to an engine.
 	fetches chan struct{}
@@ -72,9 +72,9 @@ func (c *Catalog) Card(backends []string, model string) Card {
 	return nil
 }
 
-// ListsAny reports whether any of the backends lists any of the names. If none does, isCertain is false if some backend
-// has never returned a list. ListsAny waits for the engines only if the cached lists contain none of the names. It then
-// waits longer than maxFetchWait if necessary, because the request would fail without the result.
+// ListsAny reports whether any of the backends lists any of the names. If no backend does and some backend has never
+// returned a list, isCertain is false. ListsAny waits for the engines only if the cached lists contain none of the
+// names. It then waits longer than maxFetchWait if necessary, because the request would fail without the result.
 func (c *Catalog) ListsAny(req *request.Request, backends, names []string) (isListed, isCertain bool) {
 	pending := c.startFetches(req.Config, backends)
 	isListed, isCertain = c.remembersAny(backends, names)

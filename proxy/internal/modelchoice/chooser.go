@@ -88,9 +88,9 @@ func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool { return c.readiness(m) == modelrouting.Serving })
 }
 
-// PeerWithoutServer returns the route of another model that shares the request's alias, and that is either scaled to
-// zero, or down but with a fallback for the request. It returns nil if there is none. A scaled-to-zero model with
-// weight 0 is chosen only if isOutage is true, meaning that the request's own model is down.
+// PeerWithoutServer returns the route of another model that shares the request's alias but has no working server, or
+// nil if there is none. That model must either be scaled to zero, or be down and have a fallback for the request. A
+// scaled-to-zero model with weight 0 is chosen only if isOutage is true, meaning that the request's own model is down.
 func (c *Chooser) PeerWithoutServer(req *request.Request, r *http.Request, isOutage bool) *routing.Route {
 	return c.peer(req, r, func(m candidate) bool {
 		readiness := c.readiness(m)
@@ -202,8 +202,8 @@ func (c *Chooser) conversationOf(req *request.Request, r *http.Request, all []ca
 	if conversation == 0 {
 		return c.random.Uint64()
 	}
-	// Take the maximum, which does not depend on the order. Routes with their own keys can know the client by different
-	// names, and the order of the routes changes with their weights.
+	// Routes with their own keys can know the client by different names, and the order of the routes changes with their
+	// weights. Take the maximum over all routes, because it does not depend on that order.
 	var client uint64
 	for _, m := range all {
 		client = max(client, m.client)

@@ -36,8 +36,8 @@ func AllowedByFilters(req *request.Request, routes *routing.Routes, r *http.Requ
 	return cors.Allow(r, candidates...)
 }
 
-// modelsOfPage filters models down to those that the requesting web page may call, and returns the CORS headers that
-// their engines grant. If the page could not read the list anyway, it returns all models, because clients other than
+// modelsOfPage returns the models that CORS allows the requesting web page to call, and the CORS headers that their
+// engines grant. If the page could not read the model list anyway, it returns all models, because clients other than
 // browsers can send an Origin header too.
 func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*routing.Model) ([]*routing.Model, http.Header) {
 	if r.Header["Origin"] == nil {
@@ -62,15 +62,15 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	return models, nil
 }
 
-// IsFinal reports whether byFilters, the response of the CORS filters to a preflight, can be sent without asking the
-// host's engines, because no engine could allow more.
+// IsFinal reports whether the response of the CORS filters to a preflight can be sent without asking the host's
+// engines. That is the case if no engine could allow more. byFilters holds the headers of that response.
 func IsFinal(req *request.Request, byFilters http.Header) bool {
 	return byFilters != nil && (!req.Model.SelectsRoute || cors.AllowsCredentials(byFilters))
 }
 
-// allowedByAny returns the most permissive CORS headers for a preflight among the host's filters and engines, or nil if
-// none of them allows the preflight. It also returns nil if only a single engine decides and the path is not the model
-// list, because the preflight can then be forwarded to that engine.
+// allowedByAny returns the most permissive CORS headers that any of the host's filters and engines gives a preflight,
+// or nil if none of them allows the preflight. It also returns nil if the preflight can simply be forwarded to an
+// engine. That is the case if this one engine alone decides, and the path is not the model list.
 func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
 	// The proxy serves the model list even if the models' routes do not match its path.
 	isForList := modelrouting.InList(req.Path())
@@ -89,8 +89,9 @@ func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *
 	return cors.MorePermissive(byFilters, byEngines)
 }
 
-// preflight forwards a CORS preflight for which allowedByAny returned nil. It picks the route with the smallest
-// obstacle, so that the state of one model does not keep browsers from reaching the other models.
+// preflight forwards a CORS preflight request for which allowedByAny returned nil. It picks the route that is best
+// suited to respond, as ranked by the obstacle type, so that the state of one model does not keep browsers from
+// reaching the other models.
 func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	best, least, header := req.Route, rt.obstacle(req, req.Route, r), r.Header[routing.ModelHeader]
 	for _, m := range req.Model.Offered {
@@ -121,7 +122,8 @@ const (
 	runsPlugins
 	delaysScaleToZero
 	causesColdStart
-	// rejectsPage means that the route's CORS filter would respond instead of its engine.
+	// rejectsPage means that the route's CORS filter would respond to the preflight, so that the preflight would not
+	// reach the route's engine.
 	rejectsPage
 	cannotRespond
 	noRoute

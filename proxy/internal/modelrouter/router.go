@@ -62,7 +62,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	if req.Model.AsksForUsage {
 		return rt.usage(req, r)
 	}
-	_ = rt.dropPrivateRoute(req, r) // Ignore the reason, because the body can still select another route.
+	_ = rt.dropPrivateRoute(req, r) // Ignore why the route was dropped, because the body can still select another route.
 	if wanted, asksForList := modelrouting.ListEntry(r, req.Path()); asksForList {
 		return rt.list(req, r, wanted)
 	}
@@ -98,7 +98,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	case routing.IsPreflight(r):
 		return rt.preflight(req, routes, r)
 	case req.Route != nil && selected && len(modelsForUsage(req, routes, r)) > 0:
-		return rt.usage(req, r) // The query names a model here, so the proxy serves the usage path, even if the path otherwise belongs to another application.
+		return rt.usage(req, r) // The URL's query names a model, so the proxy itself serves the usage path, even if the path otherwise belongs to another application.
 	case req.Route != nil:
 		return rt.handlers.Handle(req, r)
 	case err == nil:

@@ -61,13 +61,13 @@ func (rt *Router) usage(req *request.Request, r *http.Request) (*http.Response, 
 	AllowPage(req, nil, r)
 	req.SetRoute(nil, r)
 	if routing.IsPreflight(r) {
-		// The engines are not asked, because the usage report requires a key, and on routes with keys only CORS filters
-		// decide.
+		// The engines are not asked about this preflight. The usage report requires a key, and on routes with keys,
+		// only CORS filters decide which web pages are allowed.
 		return req.Reply(http.StatusOK, http.Header{}, ""), nil
 	}
 	access, authenticated := rt.accessOf(req, r)
 	if len(authenticated) > 0 {
-		req.Model.Offered = authenticated // Ignore models without keys. Such a model would admit the request, and hide that its key is wrong.
+		req.Model.Offered = authenticated // Ignore the models that do not require an API key. Such a model would admit the request, and hide that the request's key is wrong.
 	}
 	switch query := r.URL.Query(); {
 	case len(access) == 0:
@@ -82,8 +82,8 @@ func (rt *Router) usage(req *request.Request, r *http.Request) (*http.Response, 
 }
 
 // accessOf returns the accounts whose usage the client may see, or nil if no policy knows the client. The second result
-// lists the models that require a key and that the client may use. If there are none, it lists the models that are
-// hidden from the client, or else the models that reject it.
+// lists the models that require a key and that the client may use. If there are no such models, it lists the models
+// that are hidden from the client. If there are none of those either, it lists the models that reject the client.
 func (rt *Router) accessOf(req *request.Request, r *http.Request) (access []usageapi.Access, authenticated []*routing.Model) {
 	var hidden, refusing, closed []*routing.Model
 	var ofHidden []usageapi.Access

@@ -19,9 +19,9 @@ const (
 	// generationsPerCache sets the length of a generation: a generation ends once new bytes have filled
 	// 1/generationsPerCache of the cache.
 	generationsPerCache = 32
-	// generations is the number of generations that are remembered. They reach back several times further than the
-	// cache's size, because a response that hits such an old prefix shows that the cache is larger than its engine
-	// reports.
+	// generations is the number of generations that are remembered. Together they cover several times the cache's size,
+	// so they include prefixes that should have been evicted. A cache hit on such a prefix shows that the cache is
+	// larger than its engine reports.
 	generations = 8 * generationsPerCache
 	// running is the bit that is set in a prefix's stamp while a running sequence uses the prefix. The other bits are
 	// then that sequence's number.
@@ -33,8 +33,8 @@ const (
 	entriesPerStep                = 2
 	minTable, maxTable, maxTables = 64 << 10, 1 << 20, 64 << 20
 
-	// maxPeerSequences is the number of later sequences after which a sequence from another proxy Pod is assumed to
-	// have ended, because the message about its end can get lost.
+	// A sequence from another proxy Pod is assumed to have ended once maxPeerSequences later sequences have begun,
+	// because the message about its end can get lost.
 	maxPeerSequences = 2048
 )
 
@@ -45,8 +45,8 @@ type Cache struct {
 	// size is the cache's capacity, as last computed by the Model.
 	size  int
 	table table
-	// released holds the size of each recent generation, indexed by its number modulo generations. It is nil before the
-	// first prompt.
+	// The released field holds the size of each recent generation (a period of cache activity). The index is the
+	// generation's number modulo the generations constant. The field is nil before the first prompt.
 	released *[generations]int
 	// newest is the current generation, and filled is the number of new bytes that were added during it. oldest is the
 	// oldest generation that is still cached.
@@ -58,8 +58,8 @@ type Cache struct {
 	// sequences lists the running and waiting sequences, oldest first. begun counts all sequences that have ever begun.
 	sequences []sequence
 	begun     stamp
-	// held is the cache space that the open sequences occupy. ofPeers is the number of slots that sequences from other
-	// proxy Pods occupy.
+	// The held field is the cache space that the open sequences occupy. ofPeers is the number of slots that sequences
+	// from other proxy Pods occupy.
 	held, ofPeers int
 	// reportsIn lists the API operations for which the server has reported cached tokens in a response.
 	reportsIn []string
@@ -88,8 +88,9 @@ type Sequence struct {
 
 type sequence struct {
 	Sequence
-	// stamp marks the prefixes that this sequence was the first to use. held is the size of these prefixes plus own.
-	// own is the space for the text after the last checkpoint and for the output.
+	// The stamp field marks the prefixes that this sequence was the first to use. The own field is the cache space for
+	// the text after the last checkpoint and for the output. The held field is that space plus the size of the marked
+	// prefixes.
 	stamp     stamp
 	held, own int
 	// cached is the number of the prompt's checkpoints that were in the cache when the sequence began.
@@ -124,11 +125,13 @@ func (c *Cache) isRemembered(used stamp) bool {
 	return used != 0 && used+generations > c.newest || used >= running
 }
 
-// match counts the leading checkpoints of a prompt that a server has. remembered counts those that it has received, and
-// cached counts those among them that it should not have evicted yet.
+// match counts how many of a prompt's leading checkpoints (hashed prefixes) a server has. The remembered field counts
+// the checkpoints that the server has received. The cached field counts the ones among them that it should not have
+// evicted yet.
 type match struct{ cached, remembered int }
 
-// match looks up how much of a prompt is in the cache. A correct guess avoids the binary search.
+// match looks up how much of a prompt is in the cache. If the guess argument is already the correct result, no binary
+// search is needed.
 func (c *Cache) match(p *Prompt, guess match) match {
 	remembered, last := c.count(p.checkpoints, guess.remembered, c.isRemembered)
 	if remembered == 0 || c.isCached(last) {
@@ -138,8 +141,8 @@ func (c *Cache) match(p *Prompt, guess match) match {
 	return match{cached, remembered}
 }
 
-// count returns the number of leading checkpoints whose stamps satisfy passes, and the last of these stamps. It tries
-// guess before it searches.
+// count returns the number of leading checkpoints whose stamps satisfy the passes function, and the last of these
+// stamps. Before it searches, it checks whether the guess argument is that number.
 func (c *Cache) count(checkpoints []mark, guess int, passes func(stamp) bool) (n int, last stamp) {
 	fails := func(i int) bool {
 		if i == len(checkpoints) {
@@ -205,8 +208,8 @@ func (c *Cache) Begin(call Sequence, m *Model) Forecast {
 	return forecast
 }
 
-// End releases a Sequence's prompt, which becomes the last to be evicted. refused is true if the server did not process
-// the prompt, for example because it was too long. End ignores an unknown ID.
+// End releases a Sequence's prompt, which becomes the last to be evicted. The refused argument is true if the server
+// did not process the prompt, for example because it was too long. End ignores an unknown ID.
 func (c *Cache) End(id uint64, refused bool) {
 	i := slices.IndexFunc(c.sequences, func(s sequence) bool { return s.ID == id })
 	if i < 0 {
@@ -287,7 +290,8 @@ func (c *Cache) FirstBegan() time.Time {
 // wait for space.
 func (c *Cache) fractionInUse(m *Model) float64 { return float64(c.held) / m.statedSize(c.engine) }
 
-// takeOut subtracts the size of a prefix that is being reused from the generation in which it was released.
+// takeOut handles a cached prefix that is being reused. It subtracts the prefix's size from the generation (a period of
+// cache activity) in which the prefix was last released.
 func (c *Cache) takeOut(used stamp, size int) {
 	if used < running && c.isRemembered(used) {
 		generation := &c.released[used%generations]
@@ -303,8 +307,8 @@ func (c *Cache) fill(size int) {
 	}
 }
 
-// evict recomputes which generations are still cached. The oldest cached generation is the oldest of which at least
-// half fits into the cache.
+// evict recomputes which generations are still cached, going from the newest to the oldest. A generation counts as
+// cached if at least half of it still fits into the cache.
 func (c *Cache) evict() {
 	used := c.held
 	for c.oldest = c.newest + 1; c.isRemembered(c.oldest - 1); c.oldest-- {
@@ -317,8 +321,8 @@ func (c *Cache) evict() {
 	c.fillFraction = min(1, float64(used)/float64(max(1, c.size)))
 }
 
-// depth returns the depth of the middle of a generation: the size of the running prompts, all newer generations, and
-// half of the generation itself.
+// depth returns how deep in the cache a prefix in the middle of a generation lies. That is the total size of the
+// running prompts, all newer generations, and half of the generation itself.
 func (c *Cache) depth(generation stamp) int {
 	depth := c.held + c.released[generation%generations]/2
 	for g := generation + 1; g <= c.newest; g++ {

@@ -32,8 +32,8 @@ func Conversation(o *inference.Operation, header http.Header, r *payload.Request
 	digest.Reset()
 	_, _ = digest.WriteString(name)
 	_, _ = digest.WriteString(cmp.Or(r.Text(payload.SafetyIdentifier), r.Text(payload.User)))
-	// The name alone is enough only if the preamble (tools and system prompt) is short. An application may use one name
-	// for all requests that share a long preamble.
+	// The prompt_cache_key identifies the conversation without a message only if the preamble (tools and system prompt)
+	// is short. An application may use one key for all requests that share a long preamble.
 	if name != "" && preamble <= shortPreamble {
 		return digest.Sum64()
 	}

@@ -8,11 +8,11 @@ const (
 	classesPerDoubling = 8
 	statedClass        = 4 * classesPerDoubling
 	depthClasses       = statedClass + 8*classesPerDoubling
-	// trustPerClass is the evidence, measured in responses, that is needed to move the estimated cache size by one
-	// class.
+	// trustPerClass is the evidence, measured in responses, that is needed to move the estimated cache size by one of
+	// these depth classes.
 	trustPerClass = 0.25
-	// minEvidence is the additional evidence, measured in responses, that is needed to deviate from the stated cache
-	// size at all.
+	// minEvidence is the evidence, measured in responses, that is needed in addition to trustPerClass before the
+	// estimate deviates at all from the cache size that the engine states.
 	minEvidence = 2
 )
 
@@ -23,8 +23,8 @@ const (
 type correction struct {
 	// surplus is a decaying count of hits minus misses for each depth class.
 	surplus [depthClasses]float64
-	// classes is the number of classes by which the estimated size exceeds the stated size. It is negative if the cache
-	// seems smaller.
+	// The classes field is the number of depth classes by which the estimated cache size exceeds the size that the
+	// engine states. It is negative if the cache seems smaller.
 	classes int
 }
 
@@ -36,7 +36,8 @@ func (c *correction) factor() float64 {
 	return math.Exp2(float64(c.classes) / classesPerDoubling)
 }
 
-// add records a cache hit or miss at a depth, given as a multiple of the stated cache size, and updates the estimate.
+// add records a cache hit or miss for a prefix at the given depth, and updates the estimated cache size. The depth is a
+// multiple of the cache size that the engine states.
 func (c *correction) add(depth float64, isHit bool) {
 	for i := range c.surplus {
 		c.surplus[i] -= c.surplus[i] / usageWindow

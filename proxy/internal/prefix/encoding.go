@@ -30,8 +30,8 @@ func (m mark) appendTo(data []byte) []byte {
 	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint64(data, m.hash), uint32(m.size))
 }
 
-// UnmarshalText decodes the output of MarshalText. The resulting Prompt can be used with a Cache, but not with a
-// Picker, because it has no marks.
+// UnmarshalText decodes the output of MarshalText. The resulting Prompt can be used with a Cache. It cannot be used
+// with a Picker, because its marks field is empty.
 func (p *Prompt) UnmarshalText(text []byte) error {
 	data, err := base64.StdEncoding.AppendDecode(nil, text)
 	if err != nil {

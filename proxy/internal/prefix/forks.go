@@ -3,10 +3,12 @@ package prefix
 import "math"
 
 const (
-	// A prefix stays on a single server for one fork (a change in what follows the prefix) per bytesPerFork of its
-	// size, up to maxFreeForks. A few questions about a document are no reason to compute it again on another server.
+	// A prefix stays on a single server until it has too many forks (changes in what follows the prefix). It is allowed
+	// one fork, plus one for each bytesPerFork of its size, up to a total of maxFreeForks. A few questions about a
+	// document are no reason to compute the document again on another server.
 	bytesPerFork, maxFreeForks = 1 << 10, 16
-	// headroom is the factor by which a popular prefix gets more servers than its fraction of the requests requires.
+	// headroom is a safety factor. A popular prefix gets this many times the servers that its fraction of the requests
+	// requires.
 	headroom = 2
 )
 
@@ -70,8 +72,8 @@ func (f *Forks) Place(prompt *Prompt, servers int) Placement {
 	return p
 }
 
-// record notes that next followed prefix, and returns the prefix's recent fork count. isNew is false if next also
-// followed the prefix last time.
+// record notes that the hash in next followed the hash in prefix, and returns the prefix's recent fork count. isNew is
+// false if the same hash also followed the prefix last time.
 func (f *Forks) record(prefix, next uint64, window float64) (forks float64, isNew bool) {
 	n, tag := &f.nodes[prefix%uint64(len(f.nodes))], uint32(prefix>>32)
 	if n.forks > 0 {

@@ -3,24 +3,24 @@ package prefix
 import "math"
 
 // Open sequences barely affect the time to first token, but they fill an engine's cache and slow down the later tokens.
-// Their number alone must not send a request to a server with more prompts ahead of it, because a server with many
-// short chats is often the server without a long prompt to compute. So a persistently high load only cancels out the
-// savings from the server's cache, which lets its conversations move to other servers.
+// The number of open sequences alone must not send a request to a server where it would wait behind more prompts. A
+// server with many short chats is often the one that has no long prompt to compute. So a persistently high load only
+// cancels out the savings from the server's cache, which lets the server's conversations move to other servers.
 
 const (
 	// recentRequests is the number of requests per server that count as recent when crowding and forks are averaged.
 	recentRequests = 64
-	// Each percent of crowding (load above the mean) beyond freeCrowding reduces the savings from a server's cache by
-	// about 80 KB.
+	// Crowding is the moving average of how far a server's load is above the mean load, as a fraction of that mean.
+	// Each percent of crowding beyond freeCrowding reduces the savings from the server's cache by about 80 KB.
 	freeCrowding = 0.25
 	crowdingCost = 8 << 20
 	// lightLoad is added to the mean load when crowding is computed, because a difference of one request matters little
 	// on nearly idle servers.
 	lightLoad = 1
 
-	// Running sequences cost nothing while they occupy at most freeFraction of a cache, because counting them there
-	// loses more cache hits than it gains. Above that, a prompt costs spaceCost times its size, multiplied by the
-	// excess fraction of the cache that is in use.
+	// Running sequences do not add to a server's cost while they occupy at most freeFraction of its cache, because
+	// counting them in that range loses more cache hits than it gains. Above that, a prompt costs spaceCost * (fraction
+	// of the cache in use - freeFraction) * prompt size.
 	freeFraction, spaceCost = 0.5, 4
 )
 

@@ -70,9 +70,11 @@ type Forecast struct {
 	// Uncached is the size of the part of the prompt that the server has to compute.
 	Uncached int
 	size     int
-	// probe is the offset of the middle of the last part of the prompt that the server has received before. depth is
-	// that part's depth in the cache, as a multiple of the size that the engine states. The response's cached tokens
-	// show whether the cache reaches that deep. Both are 0 if the response cannot show that.
+	// probe and depth let the response test how deep the server's cache reaches. Both refer to the last part of the
+	// prompt that the server has received before. probe is the offset of the middle of that part. depth is how deep
+	// that part lies in the cache, as a multiple of the cache size that the engine states. If the cached tokens in the
+	// response extend to the probe offset, the cache reaches that deep. Both fields are 0 if the response cannot show
+	// this.
 	probe int
 	depth float64
 }
@@ -123,7 +125,8 @@ func (c *Cache) Learn(f Forecast, u Usage, m *Model) {
 	m.responses += 1 - m.responses/usageWindow
 
 	// Most engines report cached tokens only with a flag, or only in some of their APIs. Otherwise they report 0 or
-	// omit the count, so 0 is not meaningful until the server has reported more.
+	// omit the count. A count of 0 therefore means nothing until the server has reported a higher count for this
+	// operation.
 	if !slices.Contains(c.reportsIn, u.Operation) {
 		if u.Cached == 0 {
 			return

@@ -42,8 +42,9 @@ const (
 	// sequenceCost is the cost in bytes of each open sequence on a server. It is small, and only decides between
 	// servers that are otherwise similar.
 	sequenceCost = 256
-	// sessionBonus is a saving in bytes that keeps a conversation on its server even if the cache saves little work. It
-	// is about what an engine computes in one pass, so moving for less would gain hardly any time.
+	// sessionBonus is a bonus, in bytes, that keeps a conversation on its server even if the cache there saves little
+	// work. It is about what an engine computes in one pass, so moving the conversation for a smaller saving would gain
+	// hardly any time.
 	sessionBonus = 8 << 10
 )
 
@@ -162,7 +163,7 @@ func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best i
 }
 
 // passOverFull skips each server without a free slot if a server with a free slot would have a lower time to first
-// token. Saving work is no reason to wait while a slot is unused.
+// token. The work that a cache hit saves is no reason to wait while a slot is unused.
 func (p *Picker) passOverFull(servers []Server) {
 	firstToken := func(i int) float64 { return servers[i].Ahead + servers[i].SlotWait + float64(p.estimates[i].uncached) }
 	soonestFree := math.Inf(1)
@@ -188,7 +189,7 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 	var found match
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
-		found = s.match(prompt, found) // The previous result is a good guess, because most servers have the same part, such as the system prompt.
+		found = s.match(prompt, found) // Pass the previous server's match as a guess that can avoid a search. Most servers have cached the same part of the prompt, such as the system prompt.
 		e.uncached, e.preference = prompt.toCompute(found.cached), s.score(placement.Shared)
 		e.saving = weight * float64(prompt.size-e.uncached)
 		e.hasSession = s.HasName(prompt.session)
@@ -203,8 +204,8 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 
 	home := &p.estimates[p.home(placement, servers)]
 	home.isHome = true
-	// A common prefix counts as free on the home server, because many requests will use it. Otherwise a new server
-	// would never get its first request with that prefix.
+	// A common prefix counts as free on the prompt's home (its preferred server), because many requests will use it.
+	// Otherwise a new server would never get its first request with that prefix.
 	home.saving += weight * float64(max(0, home.uncached-(prompt.size-placement.common)))
 	if !p.Informed {
 		home.saving += weight * chanceAtHome * float64(unseen)
@@ -223,8 +224,8 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 // requests does not count either.
 func (p *Prompt) continues(checkpoints int, placement Placement) bool {
 	cached := p.size - p.toCompute(checkpoints)
-	// A short turn ends before the next checkpoint, so the checkpoints alone cannot distinguish it from a repeated
-	// prompt.
+	// A short conversation turn ends before the next checkpoint (a hashed prefix), so the checkpoints alone cannot
+	// distinguish it from a repeated prompt.
 	hasGrown := checkpoints < len(p.checkpoints) || placement.hasNewEnd
 	return p.session == 0 && hasGrown && cached >= p.marks[0].size && cached > placement.common
 }

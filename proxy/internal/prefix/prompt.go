@@ -33,7 +33,8 @@ const (
 // Prompt holds the hashes of increasingly long prefixes of a prompt, but none of its text. Its sizes approximate
 // tokens: text counts by its bytes, and each image, audio clip or file counts as mediaSize.
 type Prompt struct {
-	// marks are the prefixes whose hashes can select the prompt's home server.
+	// marks are the prefixes whose hashes can select the prompt's home server, which is the same in all proxy Pods (see
+	// Forks).
 	marks []mark
 	// checkpoints are the more widely spaced prefixes that a Cache stores.
 	checkpoints []mark
@@ -112,8 +113,8 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 	h.digest.Reset()
 	// Each LoRA adapter has its own cache.
 	_, _ = h.digest.WriteString(r.Model)
-	// Hash the conversation's name before the cacheKeyFields, so that it survives a change in one of them. Most
-	// templates then change only the end of the prompt.
+	// Hash the conversation's name before the cacheKeyFields, so that the name's hash stays the same if one of these
+	// fields changes. With most chat templates, such a change affects only the end of the prompt.
 	named := h.hashOfName(cmp.Or(r.Text(payload.PromptCacheKey), session(header)))
 	for _, m := range cacheKeyFields {
 		if r.Has(m) {
@@ -198,9 +199,10 @@ func (h *hasher) hashOfName(name string) uint64 {
 	return digest.Sum64()
 }
 
-// addPrompt hashes all parts of the prompt. preamble is the number of leading marks that cover a short preamble (tools
-// and system prompts), and are never used as a hash key. opening is the size up to the end of the first message after
-// these marks, which stays the same when a conversation grows.
+// addPrompt hashes all parts of the prompt. The result preamble is the number of leading marks (hashed prefixes) that
+// cover a short preamble of tools and system prompts. These marks are never used as a hash key. The result opening is
+// the prompt's size up to the end of the first message after these marks. That size stays the same when a conversation
+// grows.
 func (h *hasher) addPrompt(o *inference.Operation) (preamble, opening int) {
 	r := h.request
 	for _, m := range preambleFields {
@@ -228,7 +230,7 @@ func (h *hasher) addPrompt(o *inference.Operation) (preamble, opening int) {
 			}
 			start = end
 		}
-		// Leave out the closing bracket, because the next turn has a comma in its position.
+		// Leave out the list's closing bracket, because the conversation's next request has a comma in that position.
 		h.add(start, first+len(bytes.TrimRight(r.Raw(m), "] \t\r\n")))
 	}
 	return preamble, cmp.Or(opening, h.size)

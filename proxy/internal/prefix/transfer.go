@@ -31,7 +31,7 @@ const (
 // which of the prefixes are still cached.
 type Segment struct {
 	header segmentHeader
-	// released holds the size of each generation, indexed by age.
+	// released holds the size of each of the Cache's generations (periods of cache activity), indexed by age.
 	released []uint32
 	// entries holds the segment's prefixes. Their stamps are meaningful only relative to newest.
 	entries []entry
@@ -142,7 +142,8 @@ func (c *Cache) Merge(s *Segment, m *Model) (prefixes int) {
 		if age == 0 {
 			size += max(0, int(s.header.Held)-c.held)
 		}
-		// Both Pods have counted the prompts since this Pod started, so a sum would count those prompts twice.
+		// Take the larger size. Both proxy Pods have counted the prompts since this Pod started, so a sum would count
+		// those prompts twice.
 		own := &c.released[(c.newest-stamp(age))%generations]
 		*own = max(*own, size)
 	}
@@ -167,8 +168,8 @@ func (m *Model) merge(h *segmentHeader) {
 	}
 }
 
-// renumber raises the number of the current generation to at least newest, so that a segment's older generations fit
-// below it.
+// renumber raises the number of the Cache's current generation to at least the newest argument, so that a segment's
+// older generations fit below that number.
 func (c *Cache) renumber(newest stamp) {
 	if c.newest >= newest {
 		return

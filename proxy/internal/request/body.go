@@ -204,14 +204,15 @@ func (b *Body) CloseOnRelease(content *body.Body) {
 func (b *Body) concat(parts ...[]byte) []byte {
 	content, err := body.Concat(b.Budget, parts...)
 	if err != nil {
-		return slices.Concat(parts...) // store will report the error.
+		return slices.Concat(parts...) // Body.store will report the error.
 	}
 	b.CloseOnRelease(content)
 	data, _ := content.Borrow()
 	return data
 }
 
-// store returns a body that contains data. It copies data unless that is already the memory of an existing version.
+// store returns a body that contains the bytes in data. It copies them, unless data is the same memory as an existing
+// version of the body.
 func (b *Body) store(data []byte) (*body.Body, error) {
 	for _, v := range b.versions {
 		own, _ := v.content.Borrow()

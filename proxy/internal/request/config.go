@@ -100,8 +100,8 @@ func (c *Config) Readiness(name string) modelrouting.Readiness {
 	return modelrouting.Down
 }
 
-// successorOf returns c's version of a backend cluster from an earlier Config, or nil if there is none. Cluster names
-// include the port, so a model gets a new cluster when a rollout changes its port.
+// successorOf takes a backend cluster from an earlier Config, and returns the corresponding cluster in c, or nil if
+// there is none. Cluster names include the port, so a model gets a new cluster when a rollout changes its port.
 func (c *Config) successorOf(cluster *upstream.Cluster) *upstream.Cluster {
 	if same := c.Clusters[cluster.Name()]; same != nil || !cluster.Model() {
 		return same

@@ -15,7 +15,8 @@ type Entrance struct {
 }
 
 // NoteName records the requested model name in the attempt. It reads the body for this purpose only while the backend's
-// servers differ in the names that they serve. Otherwise it uses the payload only if that has already been scanned.
+// servers differ in the names that they serve. In all other cases, it takes the name from the body only if the body has
+// already been scanned.
 func (req *Request) NoteName(attempt *Attempt, r *http.Request) error {
 	if attempt.Cluster != nil && attempt.Cluster.Names() != nil {
 		err := req.ReadName(attempt, r)

@@ -8,12 +8,13 @@ type partsSent struct {
 	server string
 }
 
-// NewPart returns a Request for one part of a split list of prompts. whole is the attempt for the entire list. The part
-// runs through the remaining middleware on its own goroutine, so it shares no state with req that this middleware
-// changes. The caller must copy back whatever the earlier middleware needs, and must call End on the part.
+// NewPart returns a Request for one part of a split list of prompts. The whole argument is the attempt for the entire
+// list. The part runs through the remaining middleware on its own goroutine, so it does not share any state with req
+// that the remaining middleware changes. The caller must copy whatever the earlier middleware needs from the part back
+// to req, and must call End on the part.
 //
-// admitted is called when the queue has given the part its slots. The new part has no body yet, and has no timeout or
-// token limits.
+// The admitted callback is called when the queue has given the part its slots. The new part has no body yet, and has no
+// timeout or token limits.
 func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 	part := &Request{
 		Context: req.Context, Listener: req.Listener, Entrance: req.Entrance, Config: req.Config, Client: req.Client,

@@ -164,8 +164,8 @@ func (c *Client) Name() string {
 
 // Model describes how a request's route was selected on a host that serves several models.
 type Model struct {
-	// SelectsRoute is true if the host routes requests by model name, or if AsksForUsage is set. If it is false, the
-	// other fields are empty.
+	// SelectsRoute is true if this request's route depends on the model name, if the request asks for the host's model
+	// list, or if AsksForUsage is set. If it is false, the other fields are empty.
 	SelectsRoute bool
 	// AsksForUsage is true if the client is requesting its own usage data, which is possible on any host. Offered then
 	// also includes the models whose routes match no name.

@@ -66,7 +66,8 @@ func (req *Request) PauseTimeout() (resume func()) {
 // longer delays.
 func RetryAfter(refusal *queue.Refusal) string {
 	if refusal.ScaledToZero {
-		// A model waits for GPUs only while it has pending requests, so clients should normally retry at once.
+		// The delay is normally 1 second. Clients should retry at once, because a model waits for GPUs only while it
+		// has pending requests.
 		return strconv.Itoa(max(1, int(refusal.RetryAfter/time.Second)))
 	}
 	return strconv.Itoa(min(int(refusal.SlotTime/time.Second)+1, 60))

@@ -50,8 +50,8 @@ type list struct {
 // isolationServer is one of the few servers that may run a list's parts while the list is isolated.
 type isolationServer struct {
 	server *Server
-	// isPrefill is true for a prefill server. Prefill servers are counted separately, because a part needs one server
-	// of each role.
+	// isPrefill is true for a prefill server. Prefill servers are counted separately, because each part of a prompt
+	// list needs one server of each role.
 	isPrefill bool
 	// parts is the number of the list's parts that were sent to the server.
 	parts int
@@ -135,9 +135,9 @@ func (r *Request) Reaches(s *Server, isPrefill bool) {
 	l.servers, l.isolationEnd = append(l.servers, isolationServer{s, isPrefill, 1}), time.Now().Add(r.records.listIsolationTime)
 }
 
-// NoteWaiting extends the isolation of a part's list if s is one of the list's isolation servers. until is the last
-// time at which sequences were waiting in that server's engine. A part that is still waiting in a full engine has not
-// yet proved harmless.
+// NoteWaiting extends the isolation of the prompt list that the request is a part of, if s is one of the list's
+// isolation servers. The until argument is the last time at which sequences were waiting in that server's engine. A
+// part that is still waiting in a full engine has not yet proved harmless.
 func (r *Request) NoteWaiting(s *Server, until time.Time) {
 	l := r.list
 	l.mu.Lock()
@@ -147,8 +147,9 @@ func (r *Request) NoteWaiting(s *Server, until time.Time) {
 	}
 }
 
-// NotTaken undoes Reaches for a server that did not run the part. A server that is left without parts is removed from
-// the list's isolation, because it reveals nothing about the list.
+// NotTaken undoes a call to Reaches if server s did not run that part of the prompt list. If s is then left without
+// parts, it is removed from the servers to which the isolated list is confined, because it reveals nothing about the
+// list.
 func (r *Request) NotTaken(s *Server) {
 	l := r.list
 	if l == nil {
@@ -184,9 +185,9 @@ func (r *Request) ListResponded() <-chan struct{} {
 // an earlier one.
 func (r *Request) IsPartOfFailedList() bool { return r.list != nil && r.list.countFailures() > 0 }
 
-// Abandoned records the failures of a part that was still in flight when its list failed. The part's server may be
-// about to crash for the same reason, and no call is left on it to notice. The server's health is therefore checked
-// once more after IsolationTime.
+// Abandoned records the failures of a part of a prompt list that was still in flight when the list failed. The part's
+// server may be about to crash for the same reason, and no call to that server is left to notice the crash. The
+// server's health is therefore checked once more after IsolationTime.
 func (r *Request) Abandoned(failures ...Failure) {
 	if len(failures) == 0 || !r.Identify() {
 		return
@@ -202,8 +203,9 @@ func (r *Request) Abandoned(failures ...Failure) {
 	})
 }
 
-// noteResponse records that a part got a response. If this is the list's first response and no part has failed, it ends
-// the isolation and returns true, because the list's parameters have proved harmless.
+// noteResponse records that a part of a split list of prompts got a response. If this is the list's first response and
+// no part has failed, the list's parameters have proved harmless. noteResponse then ends the list's isolation and
+// returns true.
 func (l *list) noteResponse() (isHarmless bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -220,8 +222,8 @@ func (l *list) noteResponse() (isHarmless bool) {
 	return true
 }
 
-// noteFailure restarts the list's isolation after a part has failed. For each role, it keeps at most one server from
-// the current isolation, which must not be among the failed servers.
+// noteFailure restarts the isolation of a list of prompts after one of its parts has failed. The new isolation keeps at
+// most one server of each role from the current isolation, and never keeps one of the failed servers.
 func (l *list) noteFailure(failures []Failure, isolationTime time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -243,7 +245,7 @@ func (l *list) countFailures() uint32 {
 	return l.failures
 }
 
-// areHarmless reports whether a part of a list with this parameter hash got a response within the last Duration.
+// areHarmless reports whether a part of a prompt list with this parameter hash got a response less than Duration ago.
 func (all *Records) areHarmless(parameters uint64) bool {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -254,7 +256,7 @@ func (all *Records) noteHarmless(parameters uint64) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if len(all.harmless) >= maxRecords {
-		clear(all.harmless) // This costs each batch job only one more isolation period.
+		clear(all.harmless) // Forgetting all entries costs each batch job only one more isolation period.
 	}
 	all.harmless[parameters] = time.Now()
 }

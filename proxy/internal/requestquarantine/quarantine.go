@@ -61,7 +61,8 @@ type record struct {
 }
 
 func (r *record) isQuarantined() bool {
-	// Require a retry, because copies of a popular prompt can be in flight on all servers of a failing node.
+	// At least one crash must come from a repeated request (see isRepeat). Otherwise a popular prompt would be
+	// quarantined only because its copies were in flight on all servers of a failing node.
 	wasRepeated := slices.ContainsFunc(r.confirmed, func(f *failure) bool { return f.isRepeat })
 	wasAlwaysAlone := !slices.ContainsFunc(r.confirmed, func(f *failure) bool { return f.crash.wasShared })
 	return r.wasRejected || wasRepeated && (len(r.confirmed) > suspectThreshold || len(r.confirmed) == suspectThreshold && wasAlwaysAlone)

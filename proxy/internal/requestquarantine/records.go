@@ -64,7 +64,7 @@ func (all *Records) isEmpty() bool {
 
 // add records the failures of one attempt to send the request. It checks a server's health at once if the response was
 // cut off, because the server may have restarted before the request is retried. A single error response usually comes
-// from a bad request and is not worth a health check, which makes SGLang generate a token.
+// from a bad request, so on its own it is not worth a health check. The check makes SGLang generate a token.
 func (all *Records) add(request *Request, failures []Failure) (added []*failure) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -85,8 +85,8 @@ func (all *Records) add(request *Request, failures []Failure) (added []*failure)
 	all.expires.Store(new(r.expires))
 	all.lastAttemptID++
 	for _, reported := range failures {
-		// A list's parts count as retries. They are not independent copies, but one request that the proxy has sent to
-		// several servers.
+		// The parts of a split list of prompts count as retries. They are not independent copies, but one request that
+		// the proxy has sent to several servers.
 		f := &failure{Failure: reported, record: r, at: now, attemptID: all.lastAttemptID, isRepeat: request.isRepeat || request.list != nil}
 		r.addUnconfirmed(f)
 		added = append(added, f)

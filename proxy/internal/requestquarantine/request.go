@@ -12,7 +12,8 @@ import (
 type Identity struct {
 	Client, Host, Path string
 	// Model is set if several models can receive the request. Each model keeps its own crash count, because one model
-	// surviving the request says nothing about the others. However, once one model rejects the request, all of them do.
+	// surviving the request says nothing about the others. However, once the request is quarantined for one model, it
+	// is rejected for all of them.
 	Model string
 	// Backend does not distinguish requests. It only determines whether the quarantine is disabled.
 	Backend string
@@ -150,8 +151,9 @@ func (r *Request) Failed(failures ...Failure) {
 	}
 }
 
-// Succeeded forgets the request's failures, because a server has survived it. For a part of a list, it can only mark
-// the list's parameters as harmless, because the response says nothing about the other prompts.
+// Succeeded forgets the request's failures, because a server has survived the request. If the request is one part of a
+// prompt list, Succeeded can only mark the list's parameters as harmless, because the response says nothing about the
+// other prompts.
 func (r *Request) Succeeded() {
 	if r.list == nil {
 		if !r.records.isEmpty() && r.Identify() {

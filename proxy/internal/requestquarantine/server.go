@@ -69,8 +69,8 @@ type serverCrash struct {
 	wasShared bool
 }
 
-// isOngoing reports whether the crashed engine may still be receiving calls, because no health check has found the
-// server Gone or Alive again.
+// isOngoing reports whether the crashed engine may still be receiving calls. That is the case until a health check
+// finds that the server is Gone, or is Alive again.
 func (c *serverCrash) isOngoing() bool { return c.lastWhileDown == math.MaxUint64 }
 
 func (c *serverCrash) add(f *failure) {

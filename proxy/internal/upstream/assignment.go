@@ -38,8 +38,8 @@ type assignment struct {
 	failure *inference.Failure
 	// response follows the engine's response. It is nil unless the request has a responsewatch.Call.
 	response *responsewatch.Response
-	// prefill is the assignment of the paired prefill server, or nil. output, if not nil, is called on the engine's
-	// first output.
+	// prefill is the assignment of the paired prefill server, or nil. The output field is an optional function that is
+	// called on the engine's first output.
 	prefill *assignment
 	output  func()
 }
@@ -146,8 +146,8 @@ func (a *assignment) noteErrorResponse(r *http.Response) *http.Response {
 	a.failure = inference.ReadError(r.StatusCode, text)
 	switch f := a.failure; {
 	case f.EngineEnded() && f.ByClient():
-		// vLLM 0.10 reports a crash as a client error for embeddings and the Responses API. A chat template in a
-		// request can raise the same message.
+		// vLLM 0.10 reports a crash as a client error for embeddings and the Responses API. The crash is not certain,
+		// because a chat template in a request can raise the same message.
 		r.StatusCode, a.reported = http.StatusInternalServerError, resend.MaybeDead
 	case f.Full(), f.EngineEnded(), f.Stopping():
 		r.StatusCode = f.Status

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Clusters returns a Cluster for each backend in a Table, by name. last is the previous result. Its Clusters pass on
-// their connections and the state of their servers.
+// Clusters returns a Cluster for each backend in a Table, by name. The map named last is the previous result, whose
+// Clusters pass on their connections and the state of their servers to the new Clusters.
 func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string]*Cluster {
 	clusters := make(map[string]*Cluster, len(t.Clusters))
 	for name, settings := range t.Clusters {

@@ -88,8 +88,9 @@ func (d *Delivery) serverOfQueue() uint64 {
 	return d.request.Ticket.Server()
 }
 
-// serverForCorrection returns the ID of the last server if it rejected only the form of the request and the request has
-// since been corrected. That server then no longer counts as tried. Otherwise the result is 0.
+// serverForCorrection returns the ID of the last server that was tried, if that server rejected only the form of the
+// request and the request has since been corrected. That server then no longer counts as tried. In all other cases the
+// result is 0.
 func (d *Delivery) serverForCorrection() uint64 {
 	call := d.request.Call
 	if call == nil || !call.Corrected || len(d.tried) == 0 {
@@ -117,8 +118,8 @@ func (d *Delivery) skip(servers, prefill []*balancer.Record) (restore func()) {
 	return func() { d.tried, d.triedPrefill = tried, triedPrefill }
 }
 
-// assignNext assigns a server to the request, and moves the request's queue slot to that server. It prefers the server
-// whose ID is first.
+// assignNext assigns a server to the request, and moves the request's queue slot to that server. The argument named
+// first is the ID of the preferred server.
 func (d *Delivery) assignNext(s sender, first uint64) (*assignment, error) {
 	a, err := s.pick(first)
 	if err != nil {

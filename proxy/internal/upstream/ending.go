@@ -53,8 +53,8 @@ func endingOfError(err error) resend.Ending {
 	return resend.Broken
 }
 
-// isUnexplained reports whether it takes a result from another server to tell whether the server or the request caused
-// a failure.
+// isUnexplained reports whether a failure could be caused by either the server or the request. Only a result from
+// another server can tell which.
 func isUnexplained(e resend.Ending) bool {
 	return e == resend.MaybeDead || e == resend.NotReady || e == resend.Errored || e == resend.Broken
 }

@@ -120,7 +120,8 @@ func (d *round) compareResponse(r result) {
 // before.
 func (d *round) isFirst(fact responsewatch.Fact) bool { return d.request.Call.Note(fact) }
 
-// countRequest returns a Sample with one request on a version, or an empty Sample if the request has already been counted there.
+// countRequest returns a Sample that counts one request for the given version (old or new). The Sample is empty for any
+// other version, or if the request has already been counted for that version.
 func (d *round) countRequest(version balancing.Version) (sample revisionerrors.Sample) {
 	switch {
 	case version == balancing.NewVersion && d.isFirst(responsewatch.MetNewVersion):
@@ -132,8 +133,8 @@ func (d *round) countRequest(version balancing.Version) (sample revisionerrors.S
 }
 
 // countSuccess credits the servers that served the request. The success also shows that the request was valid, so its
-// earlier failures now count: a failure on an old server always, and a failure on a new server only if an old server
-// has served the request.
+// earlier failures now count. A failure on an old server always counts. A failure on a new server counts only if an old
+// server has served the request.
 func (d *round) countSuccess(a *assignment) {
 	d.cluster.observe(&revisionerrors.Observation{
 		Request: d.description().Request, Sample: d.countRequest(d.version),
@@ -192,8 +193,9 @@ func asInAccessLog(client string) string {
 	return client
 }
 
-// observeUnlessCrashed counts a failure unless one of its servers has crashed. An engine that crashes can fail all of its open
-// requests with a plain 500, and a decode engine returns 500 for each request whose KV cache was lost with its prefill engine.
+// observeUnlessCrashed counts a failure unless one of the servers involved has crashed. A crash can cause errors that
+// look like ordinary failures. The crashing engine can fail all of its open requests with a plain 500, and a decode
+// engine returns 500 for each request whose KV cache was lost with its prefill engine.
 func (c *Cluster) observeUnlessCrashed(f versionFailure, o *revisionerrors.Observation) {
 	hasCrashed := slices.ContainsFunc(f.servers, func(s *server) bool { return s.Health.HasCrashedSince(f.pickedAt) })
 	if !hasCrashed {
@@ -220,8 +222,8 @@ func (d *round) describe() *description {
 	if p != nil {
 		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, account.UserInBody(p))
 	}
-	// Prefer the hash key or session that routes the request to identify its conversation. The prompt is the last
-	// resort, because one user can send many prompts.
+	// To identify the request's conversation, prefer the hash key or session by which the request is routed. The prompt
+	// is the last resort, because one user can send many prompts.
 	described.Conversation = cmp.Or(d.request.Key, d.request.SessionID)
 	if described.Conversation == 0 && user != "" {
 		described.Conversation = xxhash.Sum64String(user)

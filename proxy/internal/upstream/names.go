@@ -22,7 +22,8 @@ var ErrNoServerForName = fmt.Errorf("%w: the backend's servers serve the model u
 // server's own name after a 404.
 func (d *Delivery) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
 	own, isCertain := d.cluster.names.Substitute(s.Address, d.request.Name)
-	// A prefill or decode server gets no second call, because a rejection ends the hand-over between them.
+	// A prefill or decode server gets the request under its own model name right away. It cannot be called a second
+	// time, because a rejection ends the hand-over from prefill to decode.
 	if own != "" && (isCertain || d.cluster.role != "") {
 		return d.sendAs(own, r, content, s, harmless)
 	}

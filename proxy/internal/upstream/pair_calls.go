@@ -79,7 +79,7 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 
 func (p *pairCalls) DecodeOnAnyServer(call *responsewatch.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster, call)
-	d.request.Rank = dataparallel.Unknown // Name no rank: any rank can free the KV cache blocks, and the engine may just have rejected a request that named a rank.
+	d.request.Rank = dataparallel.Unknown // Do not select a data-parallel rank. Any rank can free the KV cache blocks, and the engine may just have rejected a request that selected one.
 	// Try the request's own decode server last, since it may have rejected the request for lack of capacity.
 	a := p.cluster.pickPartner(d, p.prefill.Pool, []*balancer.Record{p.decodeObserver.Load().Record})
 	if a == nil {
@@ -92,9 +92,11 @@ func (p *pairCalls) DecodeOnAnyServer(call *responsewatch.Call, r *http.Request)
 }
 
 // callDecode sends the decode call. If the server accepts no connection, it tries the other decode servers of the pool,
-// since the hand-over from prefill is still unused. A call that was sent is never resent: a server that has since
-// crashed may have read the KV cache blocks, which then belong to other requests. A request that the quarantine has
-// isolated starts again from prefill instead, because only the quarantine may choose its next server.
+// since no server has read the prefill server's KV cache blocks yet. A request that the quarantine has isolated starts
+// again from prefill instead, because only the quarantine may choose its next server.
+//
+// A call that was sent is never resent: a server that has since crashed may have read the KV cache blocks, which then
+// belong to other requests.
 func (p *pairCalls) callDecode(d *Delivery, r *http.Request, a *assignment, begin func(*assignment)) (*http.Response, error) {
 	for {
 		begin(a)

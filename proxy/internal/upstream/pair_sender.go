@@ -54,7 +54,7 @@ func (s pairSender) send(r *http.Request, content *body.Body, a *assignment, har
 // attemptPair sends the request to a prefill-decode pair, using the engine's protocol. Only the server whose result is
 // returned counts as tried.
 func (s pairSender) attemptPair(r *http.Request, a *assignment) result {
-	s.request.Decompress = true // The prefill server's token usage has to be written into the response.
+	s.request.Decompress = true // Decompress the response, because the prefill server's token usage has to be written into it.
 	countBefore, triedBefore := s.count, len(s.tried)
 	calls := newPairCalls(s.Delivery, r, a)
 	sent := s.request.Pair.Send(r, prefilldecode.Pair{

@@ -17,7 +17,8 @@ import (
 
 // Each data-parallel rank has its own cache and queue, so each rank is treated as a server, with its own cached
 // prefixes, slots and hang detection. The ranks at one address share a port, which owns the connections. Sessions,
-// stored responses, reports and metric labels identify the port, as they do in proxy Pods that do not know about ranks.
+// stored responses, reports and metric labels refer to the port and not to a rank, as they do in proxy Pods that do not
+// know about ranks.
 
 // port is one address of a Cluster, with its connections. It is passed from one version of the Cluster to the next for
 // as long as its servers exist. It does not refer to any version, so a background check cannot keep an old server list
@@ -168,8 +169,8 @@ func (c *Cluster) hasFewerSlots(ranks int) bool {
 	return c.role != balancing.Prefill && q.RequestsPerServer > 0 && q.RequestsPerServer < ranks && !q.FollowsEngines
 }
 
-// isOutdated reports whether the Cluster must be rebuilt, because a prefill or decode port is still split into ranks
-// although its engine ignores them. It returns false if c is nil.
+// isOutdated reports whether the Cluster must be rebuilt. That is the case if a prefill or decode port is still split
+// into one server per rank, although its engine ignores the ranks. It returns false if c is nil.
 func (c *Cluster) isOutdated() bool {
 	if c == nil || c.settings.Balancing.Ranks == nil {
 		return false

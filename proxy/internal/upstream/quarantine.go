@@ -57,14 +57,14 @@ func (d *round) assignIsolated(first uint64) (*assignment, error) {
 	d.cluster.isolationMu.Lock()
 	defer d.cluster.isolationMu.Unlock()
 	excluded, excludedPrefill := d.excludedServers(d.cluster), d.excludedServers(d.cluster.prefill)
-	// A part of a list waits for the server where it has a slot. Moving it would overfill another server, although
-	// nothing has failed.
+	// One part of a split prompt list waits for the server where it has a slot. Moving the part would overfill another
+	// server, although nothing has failed.
 	keepsSlot := d.count == 0 && d.isolationState().IsPart
 	if keepsSlot && slices.ContainsFunc(excluded, func(s *balancer.Record) bool { return s.ID == d.request.Ticket.Server() }) {
 		return nil, errExcluded
 	}
-	// If the quarantine allows only new servers, a second attempt waits for an old server, because the request gets no
-	// more attempts after another failure.
+	// If the quarantine allows only servers of the rollout's new version, a second attempt waits for a server of the
+	// old version, because the request gets no more attempts after another failure.
 	restoreVersions := d.skipUnwantedVersions()
 	defer restoreVersions()
 	restore := d.skip(excluded, excludedPrefill)
@@ -121,8 +121,8 @@ func reportAbandoned(call *responsewatch.Call, r result) {
 	}
 }
 
-// asFailures returns the quarantine's failure records for a result: f, filled in for the result's server, and another
-// record for the partner server, if there is one.
+// asFailures returns the quarantine's failure records for a result. It completes the record f for the result's server,
+// and adds a record for the partner server if there is one.
 func (r result) asFailures(f requestquarantine.Failure, tracked *requestquarantine.Request) []requestquarantine.Failure {
 	failures := r.assignment.call.AsFailure(f, tracked.IsolationState())
 	if r.partner != nil {

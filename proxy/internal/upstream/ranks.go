@@ -23,8 +23,9 @@ const (
 	// rankProbeTimeout limits the probe that tests whether an engine ignores ranks. It is long, because an engine that
 	// ignores the rank queues the probe like any other request.
 	rankProbeTimeout = time.Minute
-	// maxRankRefusals is how many confirmed rejections of a rank make the proxy stop naming ranks at a port. It is more
-	// than 1, because a request can also fail once by chance, for example when its image cannot be fetched.
+	// maxRankRefusals is how many confirmed rejections of a data-parallel rank make the proxy stop specifying ranks in
+	// its requests to a port. It is more than 1, because a request can also fail once by chance, for example when an
+	// image in the request cannot be fetched.
 	maxRankRefusals = 2
 )
 
@@ -68,9 +69,10 @@ func (d *Delivery) sendToRank(r *http.Request, content *body.Body, a *assignment
 	return d.sendUnderOwnName(r, content, a.server, harmless)
 }
 
-// mayRefuseRank reports whether the engine may have rejected the request because of its rank: it called the request
-// invalid, and has never served a request with that rank. Engines word their errors differently and echo client input,
-// so only resending the request without a rank can confirm the cause.
+// mayRefuseRank reports whether the engine may have rejected the request because of the data-parallel rank that it
+// named. That is possible if the engine called the request invalid, and has never served a request with that rank.
+// Engines word their errors differently and echo client input, so only resending the request without a rank can confirm
+// the cause.
 func (d *round) mayRefuseRank(r result) bool {
 	if r.err != nil || !r.assignment.namedRank || !d.isRefusal(r) {
 		return false
@@ -97,8 +99,9 @@ func (d *round) sendAgainWithoutRank(r result) uint64 {
 	return r.assignment.ID
 }
 
-// confirmRefusedRank checks whether a port that rejected the request with a rank has now served it without one. After
-// maxRankRefusals such cases for a rank, the port is treated as a single server.
+// confirmRefusedRank handles a request that a port rejected when the request named a data-parallel rank. It checks
+// whether the same port has now served the request without a rank. After maxRankRefusals such cases for a rank, the
+// port is treated as a single server.
 func (d *round) confirmRefusedRank(r result) {
 	at, p := r.assignment, d.refusedRank
 	if at.port != p {

@@ -53,8 +53,8 @@ func (c *Cluster) Ranks() (all []adminapi.Rank) {
 	return all
 }
 
-// addToLoadQuery adds each server's load, and whether it is unresponsive, to the reply to a load query that precedes a
-// scale-down. Prefill servers are included.
+// addToLoadQuery records each server's load, and whether the server is unresponsive, in the reply to a load query. Such
+// a query precedes a scale-down, to choose which replicas to remove. Prefill servers are included.
 func (c *Cluster) addToLoadQuery(query *demand.Survey) {
 	c.eachServer(func(s *server) {
 		query.Add(s.Address, demand.ServerState{Work: s.Load.Sequences(), Unresponsive: s.Health.IsUnresponsive()})

@@ -12,8 +12,8 @@ import (
 // This file handles two peculiarities of the Responses API. The body decides whether a request can be retried, and engines open
 // a stream before they run the model, so many failures arrive after status 200.
 
-// readEffects tells the rules about the request's side effects. It scans the body, so it is called only after a failure or during
-// a rollout.
+// readEffects passes the request's side effects to d.rules. It scans the body, so it is called only after a failure or
+// during a rollout.
 func (d *round) readEffects() {
 	if d.rules.NeedsEffects() {
 		d.rules.SetEffects(inference.EffectsOf(scanLoaded(d.message, d.content)))
@@ -48,9 +48,10 @@ func (d *round) endingOf(r result) resend.Ending {
 
 // asEvidence returns the result and the Ending that the rollout's comparison of versions should see.
 //
-// When a Responses stream fails, vLLM sends no error event. It closes the connection after response.created, so that
-// counts as a server error. A crash looks the same, but the comparison ignores a server that has crashed. A reset or a
-// timeout stays Broken, because the network can cause it.
+// When a stream of the Responses API fails, vLLM sends no error event, and closes the connection after
+// response.created. A connection that is closed at that point therefore counts as a server error. A crash looks the
+// same, but the comparison ignores a server that has crashed. A reset or a timeout keeps the Ending resend.Broken,
+// because the network can cause it.
 func (d *round) asEvidence(r result, e resend.Ending) (result, resend.Ending) {
 	wasClosed := e == resend.Broken && errors.Is(r.err, io.ErrUnexpectedEOF) && r.assignment.response.HasOpened()
 	if !wasClosed || !d.request.Call.Stores {

@@ -34,8 +34,8 @@ type stream struct {
 func (d *round) follow(a *assignment, response io.ReadCloser) io.ReadCloser {
 	s := &stream{ReadCloser: response, ctx: d.message.Context(), call: d.request.Call, assignment: a}
 	d.request.Call.Quarantine.Identify()
-	// A failure can arrive together with the first token. Report it now, because a list of prompts then cancels its
-	// other parts before it reads this part.
+	// A failure can arrive together with the first token. Report it now, because if this request is part of a list of
+	// prompts, the list then cancels its other parts before it reads this part.
 	if s.call.Failure != nil {
 		s.end(nil)
 	}

@@ -40,7 +40,7 @@ func (d *round) versions() *balancing.Versions { return d.cluster.settings.Balan
 func (d *round) isComparable() bool { return d.versions() != nil && d.rules.Harmless && d.runsEngine() }
 
 // assignByVersion assigns the next server and records its rollout version. After a failure on a new or failed version,
-// it chooses an old server if one is available.
+// other than a failed connection or a full queue, it chooses an old server if one is available.
 func (d *round) assignByVersion(first uint64) (*assignment, error) {
 	restore := d.skipUnwantedVersions()
 	defer restore()
@@ -56,10 +56,10 @@ func (d *round) assignByVersion(first uint64) (*assignment, error) {
 	return a, err
 }
 
-// assignSampleOrNext assigns the next server, but deliberately sends some first attempts to a new server of a rollout:
-// retests (a client's next requests of a kind that the new version has failed), and samples for a server that the
-// balancer avoids because of its errors. The comparison of versions would otherwise get too few results before the
-// rollout moves on. This costs the client little, because a failure is retried on an old server.
+// assignSampleOrNext assigns the next server, but deliberately sends two kinds of first attempts to a new server of a
+// rollout. Retests are a client's next requests of a kind that the new version has failed. Samples go to a server that
+// the balancer avoids because of its errors. Without them, the comparison of versions would get too few results before
+// the rollout moves on. This costs the client little, because a failure is retried on an old server.
 func (d *round) assignSampleOrNext(first uint64) (*assignment, error) {
 	if d.count > 0 || !d.isCounted() || d.isolationState() != (requestquarantine.IsolationState{}) || len(d.request.Preferred) > 0 {
 		return d.assignNext(d.sender, first)
@@ -79,7 +79,8 @@ func (d *round) assignSampleOrNext(first uint64) (*assignment, error) {
 	return d.assignNext(d.sender, first)
 }
 
-// drawSample returns the new server that should get the request, or nil if the balancer should choose.
+// drawSample returns the server of the rollout's new version that should get the request, or nil if the balancer should
+// choose.
 func (d *round) drawSample(picker *balancer.Picker, now time.Time) *balancer.Record {
 	tally := &d.cluster.load.Tally
 	if sample := picker.DrawAvoidedNewServer(now); sample != nil || !tally.HasRetests() {
@@ -135,8 +136,8 @@ func (c *Cluster) allButOld() (records []*balancer.Record) {
 	return records
 }
 
-// mayBeRefusedByVersion reports whether a request that a new or failed version has rejected as invalid should be
-// retried on an old server.
+// mayBeRefusedByVersion reports whether a request should be retried on an old server, after a server of a rollout's new
+// or failed version has rejected it as invalid.
 func (d *round) mayBeRefusedByVersion(r result) bool {
 	if d.version == balancing.OldVersion || !d.isComparable() || !d.versions().AllErrors {
 		return false

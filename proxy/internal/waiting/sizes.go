@@ -50,7 +50,8 @@ type watch struct {
 	fullWindows chan struct{}
 }
 
-// Keep stops watching every port that is not in ports, or whose Flag has changed.
+// Keep continues to watch only the given ports. It stops watching all other ports, and also any port whose Flag (the
+// concurrency limit in its container's flags) has changed.
 func (all *Sizes) Keep(ports []Port) {
 	flags := make(map[concurrency.Sender]demand.Size, len(ports))
 	for _, p := range ports {

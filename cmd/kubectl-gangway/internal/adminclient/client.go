@@ -127,8 +127,8 @@ func findNamespace(ctx context.Context, core typedcorev1.CoreV1Interface) (strin
 	}
 }
 
-// get sends a GET request to the admin API and decodes the JSON response into into. After status 429, client-go waits
-// and retries the request.
+// get sends a GET request to the admin API and decodes the JSON response into the into argument. After status 429,
+// client-go waits and retries the request.
 func (c *Client) get(ctx context.Context, token, path string, values url.Values, explained []string, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -177,8 +177,8 @@ type apiError struct {
 
 func (e *apiError) Error() string { return e.message }
 
-// List reads all pages of an admin API collection and returns their items. explained contains the headers of a request
-// that the admin API is asked to explain, if any.
+// List reads all pages of an admin API collection and returns their items. If the admin API is asked to explain a
+// request, the explained argument contains that request's headers.
 func List[T any](ctx context.Context, c *Client, path string, values url.Values, explained ...string) ([]T, error) {
 	token, err := c.viewerToken(ctx)
 	if err != nil {

@@ -146,8 +146,8 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 	return usage, nil
 }
 
-// partsOf splits a query that is grouped by day into one query per day if a single day can have many rows, because a
-// proxy Pod limits the number of rows in a response.
+// partsOf splits a query that is grouped by day into one query per day, if a single day can have many rows. This is
+// needed because a proxy Pod limits the number of rows in a response.
 func partsOf(q spending.Query) (parts []spending.Query) {
 	hasLargeDays := q.ByUser || q.ByClient && q.ByModel
 	if !q.ByDay || !hasLargeDays {

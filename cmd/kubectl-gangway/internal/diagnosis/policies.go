@@ -78,7 +78,8 @@ func (a *Result) addPoliciesOfKind(kind string, all []metav1.Object, model route
 		mayBeMistyped := isLocal && problem != nil && problem.Reason == string(gatewayv1.PolicyReasonTargetNotFound)
 		switch {
 		case isForBackend && p != inForce:
-			// A policy's status does not show that a policy on the Service overrides a policy on the Service's model.
+			// When a policy on a Service overrides a policy on the Service's model, the policies' status does not show
+			// it, so report it here.
 			f.State, f.Advice = "has no effect on this model", "merge the two policies, or delete one"
 			f.Why = []string{fmt.Sprintf("%s %s takes precedence, and only one can apply to a model", kind, inForce.GetName())}
 			a.Findings = append(slices.DeleteFunc(a.Findings, isSamePolicy), f)

@@ -139,8 +139,9 @@ func gatewayOf(ctx context.Context, c client.Reader, parent policies.Level) (cli
 	return policies.GatewayOf(&set), nil
 }
 
-// privatePoliciesOn returns the TokenPolicies with allowedClients that target a level on any of the request paths. A
-// policy that loses a conflict is included, because it then blocks access to its target.
+// privatePoliciesOn returns the TokenPolicies that have allowedClients and target any of the levels in paths, such as a
+// Gateway, a listener or a route. A policy that loses a conflict is included, because it then blocks access to its
+// target.
 func privatePoliciesOn(ctx context.Context, c client.Reader, paths [][]policies.Level) (private []gangwayv1alpha1.TokenPolicy, _ error) {
 	levels, namespaces := slices.Concat(paths...), sets.New[string]()
 	for _, level := range levels {

@@ -16,9 +16,9 @@ import (
 // maxNodes limits how many nodes are read for a large model, because each takes one API request.
 const maxNodes = 32
 
-// withNodesOf returns the known nodes, which are the few that the planner needs, plus up to maxNodes nodes of the given
-// Pods, starting with Pods that are not Ready. Most users are not allowed to read nodes. That is not an error, and
-// their diagnosis then relies on what the Pods show.
+// withNodesOf returns the nodes in the known map, which are the few that the planner needs, plus up to maxNodes nodes
+// on which the given Pods run. The nodes of Pods that are not Ready are read first. Most users are not allowed to read
+// nodes. That is not an error, and the diagnosis then relies on what the Pods show.
 func withNodesOf(ctx context.Context, c client.Reader, pods []*corev1.Pod, known map[string]*corev1.Node) (map[string]*corev1.Node, error) {
 	var wanted []string
 	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods), state.IsReady), pods) {

@@ -44,7 +44,7 @@ func (d Demand) Plus(other Demand) Demand {
 	return Demand{slices.Concat(d.Pods, other.Pods), slices.Concat(d.Gone, other.Gone)}
 }
 
-// Explain reports whether the demand's Pods fit, once the Pods in Gone are removed. If the nodes are unknown, it
+// Explain reports whether the demand's Pods fit after the Pods in d.Gone are removed. If the nodes are unknown, it
 // reports only shortfalls in quotas and queues.
 func (d Demand) Explain(v capacity.View) capacity.Account {
 	gone := sets.New(d.Gone...)

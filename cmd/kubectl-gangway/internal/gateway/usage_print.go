@@ -71,7 +71,7 @@ func (s usageSheet) lines() (lines []usageLine) {
 		budgets := map[budgetOwner][]spending.Budget{}
 		for _, b := range g.Budgets {
 			if s.query.ByUser && b.User == "" {
-				continue // A client's budget is not shown per user, because the line without a user covers only part of what it counts.
+				continue // Omit a whole client's budget from a per-user report. It would appear on the line without a user, which covers only part of what that budget counts.
 			}
 			h := budgetOwner{b.FoundBy, b.Client, b.User}
 			budgets[h] = append(budgets[h], b)

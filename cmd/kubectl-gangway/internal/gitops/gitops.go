@@ -13,8 +13,8 @@ import (
 // tool describes a program that manages objects, and the metadata that identifies those objects.
 type tool struct {
 	name string
-	// keys are label or annotation keys, and managers are field manager names. An entry also matches any name that has
-	// the entry as its prefix before the slash.
+	// keys are label or annotation keys, and managers are field manager names. An entry also matches any name that
+	// starts with the entry followed by a slash.
 	keys, managers []string
 }
 
@@ -25,7 +25,7 @@ var tools = []tool{
 	{"External Secrets", []string{"reconcile.external-secrets.io"}, []string{"externalsecrets.external-secrets.io"}},
 	{"Sealed Secrets", []string{"sealedsecrets.bitnami.com"}, nil},
 	// Before version 3, Argo CD labels objects only with app.kubernetes.io/instance, which many other tools use too.
-	// The field manager identifies those versions.
+	// Those versions are therefore recognized by their field manager.
 	{"Argo CD", []string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance"}, []string{"argocd-controller", "argocd-application-controller"}},
 	{"Flux", []string{"kustomize.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/name"}, []string{"kustomize-controller", "helm-controller"}},
 	{"Helm", []string{"meta.helm.sh/release-name", "helm.sh/hook"}, []string{"helm"}},

@@ -84,9 +84,9 @@ func Read(resource corev1.ResourceName, labels map[string]string) GPU {
 	return g
 }
 
-// OfNode returns the GPU that a node offers for a resource. Unlike Read, it also detects sharing that the labels do not
-// mention: a node that advertises more units than its instance type has GPUs must be dividing them. Without the
-// vendor's labels the method is unknown, so OfNode reports time-slicing.
+// OfNode returns the GPU that a node offers for a resource. Unlike Read, it also detects GPU sharing that the labels do
+// not mention. If a node advertises more units of the resource than its instance type has GPUs, it must be dividing the
+// GPUs. Without the vendor's labels the sharing method is unknown, so OfNode reports time-slicing.
 func OfNode(resource corev1.ResourceName, node *corev1.Node) GPU {
 	labels := node.Labels
 	g, units := Read(resource, labels), node.Status.Allocatable[resource]

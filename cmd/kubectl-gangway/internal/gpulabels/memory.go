@@ -29,7 +29,7 @@ type memorySource struct {
 // driver, the firmware and the ECC mode change the reported memory within this range.
 const MinReportedMemoryFraction = 0.93
 
-// IsSimilar reports whether one GPU could report both amounts of memory.
+// IsSimilar reports whether two amounts of memory are close enough that both could be reported for the same GPU.
 func IsSimilar(mib, other int) bool {
 	return float64(min(mib, other)) >= MinReportedMemoryFraction*float64(max(mib, other))
 }

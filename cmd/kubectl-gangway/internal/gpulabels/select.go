@@ -79,8 +79,9 @@ func LikeLabels(resource corev1.ResourceName) []string {
 	return keys
 }
 
-// withSimilar extends the term for each source that is present in labels. A product name must match exactly, and an amount of memory
-// must be similar.
+// withSimilar extends the node selector term with a requirement for each source of the GPU's memory size that is
+// present in the labels. If the source is a product name, it must match exactly. If it is an amount of memory, it must
+// be close to the amount in the labels.
 func (t Term) withSimilar(sources []memorySource, labels map[string]string, leastMiB int) Term {
 	for _, s := range sources {
 		stated := float64(s.mib(labels[s.key]))
@@ -89,7 +90,7 @@ func (t Term) withSimilar(sources []memorySource, labels map[string]string, leas
 		case stated == 0:
 		case !s.isAmount():
 			t = t.With(s.key, corev1.NodeSelectorOpIn, labels[s.key])
-		case s.isInGiB: // Gt and Lt compare only plain numbers.
+		case s.isInGiB: // List the values, because the Gt and Lt operators cannot compare a value such as "80G".
 			var values []string
 			for gib := (min(least, int(stated)) + 1023) >> 10; gib <= most>>10; gib++ {
 				values = append(values, strconv.Itoa(gib)+"G")
@@ -102,8 +103,9 @@ func (t Term) withSimilar(sources []memorySource, labels map[string]string, leas
 	return t
 }
 
-// NoLessThan returns alternative terms that select the nodes whose labels state at least mib of GPU memory, or do not
-// state the memory at all. It uses a cloud provider's labels only if the given nodes show that the cluster uses them.
+// NoLessThan returns alternative node selector terms for nodes with at least mib MiB of GPU memory according to their
+// labels. The terms also match nodes whose labels do not state the memory. It uses a cloud provider's labels only if
+// the given nodes show that the cluster uses them.
 func NoLessThan(mib int, resource corev1.ResourceName, nodes []corev1.Node) []Term {
 	terms := []Term{nil}
 	ofClouds := slices.DeleteFunc(slices.Clone(cloudSources), func(s memorySource) bool { return !s.isUsedBy(nodes) })

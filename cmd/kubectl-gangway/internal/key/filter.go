@@ -54,8 +54,8 @@ func (e *entry) keysOfUser(user string) ([]*line, error) {
 		remedy = didYouMean(similar)
 	}
 	if e.hasKeyForUsers() {
-		// The name may belong to an application's user, who has no personal key. The similar name would then be a
-		// different person's.
+		// The name may belong to a user of an application, who has no personal key. A similar name that is suggested
+		// above would then belong to a different person.
 		remedy += "\nnote: " + lockOutInApplication
 	}
 	return nil, fmt.Errorf("the Secret %s has no key for %s; %s", e.secret, holder(e.client, user), remedy)
@@ -74,8 +74,8 @@ func (e *entry) hasKeyForUsers() bool {
 	return slices.ContainsFunc(e.keys(), func(l *line) bool { return l.ForUsers })
 }
 
-// withEnds returns the lines of the single key that ends identifies, either by the key's last characters or as the full
-// key. It returns an error if no key or several different keys match.
+// withEnds returns the lines of the single key that the ends argument identifies. That argument is either the key's
+// last characters or the full key. withEnds returns an error if no key or several different keys match.
 func withEnds(keys []*line, ends, owner string) ([]*line, error) {
 	// The value of --key can be copied from key list, or it can be a full key that has leaked. Errors must therefore
 	// not repeat the value.

@@ -130,8 +130,8 @@ func (s *secrets) edit(ctx context.Context, clientName string, change func(*entr
 		if err := change(e); err != nil {
 			return err
 		}
-		// Write a copy, because the notes need the Secret as it was read. A write removes a field manager if it changes
-		// the only entry that the manager owns.
+		// Write a copy, because printNotes needs the Secret as it was read. A write removes a field manager from the
+		// Secret if it changes the only entry that the manager owns.
 		return s.write(ctx, secret.DeepCopy(), e)
 	})
 	if err != nil {

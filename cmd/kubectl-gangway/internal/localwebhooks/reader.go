@@ -20,7 +20,8 @@ import (
 
 // reader gives the webhooks the manager's view of a cluster, as far as the source can provide it.
 type reader struct {
-	// ctx replaces the webhooks' short deadlines, which suit a manager with a cache inside the cluster.
+	// ctx is used instead of the webhooks' own contexts, whose short deadlines suit a manager with a cache inside the
+	// cluster.
 	ctx    context.Context
 	source memoryclient.Source
 	// namespace is the namespace of the object in the admission request.

@@ -110,8 +110,8 @@ func (s *Store) HasKind(kind schema.GroupVersionKind) (bool, error) {
 	return s.below.HasKind(kind)
 }
 
-// HasSpecField reports whether a kind's spec has a field in the Source below. It returns true if there is no Source
-// below.
+// HasSpecField reports whether a kind's spec has a field, according to the underlying Source. It returns true if the
+// Store has no underlying Source.
 func (s *Store) HasSpecField(kind schema.GroupVersionKind, field string) (bool, error) {
 	if s.below == nil {
 		return true, nil

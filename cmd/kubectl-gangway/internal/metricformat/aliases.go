@@ -20,8 +20,8 @@ type Compared struct {
 	// Requests is the model's request rate per second. Share is the model's percentage of the requests to all of the
 	// alias's models.
 	Requests, Share string
-	// Errors and Refused are the percentages of the model's own requests that failed, and that were rejected as client
-	// errors. The effect of a canary with a smaller context window shows only in Refused.
+	// Errors is the percentage of the model's own requests that failed. Refused is the percentage that were rejected as
+	// client errors. The effect of a canary with a smaller context window shows only in Refused.
 	Errors, Refused                     string
 	HasErrors                           bool
 	FirstToken, FirstTokenP95, PerToken string
@@ -64,8 +64,8 @@ func describeWeight(weight int32, sum float64) string {
 	return fmt.Sprintf("%d (%s)", weight, Percent(float64(weight), sum))
 }
 
-// describeServers formats a model's number of servers. It says "on demand" rather than that the model is scaled to
-// zero, because a model in a cold start looks the same to the Gateway.
+// describeServers formats a model's number of servers. For a model without servers that can scale to zero, it says "on
+// demand". It does not say "scaled to zero", because a model in a cold start looks the same to the Gateway.
 func describeServers(model adminapi.AliasModel) string {
 	if model.Servers == 0 && model.ScalesToZero {
 		return "0 (on demand)"

@@ -33,7 +33,8 @@ func Merge(findings []explain.Finding) []explain.Finding {
 	return out
 }
 
-// sortFindings moves the findings about healthy parts, such as parts that are only waiting for a rollout, to the end.
+// sortFindings moves the findings about the model's healthy components (see Part) to the end. An example is a component
+// that is only waiting for a rollout.
 func (m *Model) sortFindings() {
 	works := map[string]bool{}
 	for _, part := range m.Parts {

@@ -98,8 +98,8 @@ type tree struct {
 	gangs  schedulers.Set
 }
 
-// add appends p to parts. If the planner is about to create or delete the object, p is shown as Missing or Deleting.
-// Otherwise a Part without a state stands for an object that does not exist, and is omitted.
+// add appends p to parts. If the planner is about to create or delete the object, p is shown as Missing or Deleting. A
+// Part that still has no state after that stands for an object that does not exist, and is omitted.
 func (t tree) add(parts *[]Part, p Part) {
 	switch t.writes[p.Kind+"/"+p.Name] {
 	case action.Create:
@@ -203,8 +203,8 @@ func (t tree) role(g *plan.GroupState, role string) Part {
 	return out
 }
 
-// replica returns the Part for a role replica that should have size Pods. Pods that do not exist are included as
-// Missing.
+// replica returns the Part for a role replica. The size argument is the number of Pods that the replica should have.
+// Pods that do not exist are included as Missing.
 func (t tree) replica(g *plan.GroupState, id string, size int) Part {
 	out := Part{Kind: "RoleReplica", Name: id, State: Ready, Healthy: true}
 	service := Part{Kind: "Service", Name: names.EntryService(g.Name, id)}

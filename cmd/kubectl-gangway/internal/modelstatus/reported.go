@@ -42,8 +42,8 @@ func List(ctx context.Context, from client.Reader, namespace string) (models []c
 	return models, missing, nil
 }
 
-// Reported returns the state that Gangway last wrote to the status of a ModelServing or VLLMService. The result has no
-// parts or findings.
+// Reported returns the state that Gangway last wrote to the status of a ModelServing or VLLMService. The result's Parts
+// and Findings fields are empty.
 func Reported(obj client.Object) Model {
 	view := modelinfo.Of(obj)
 	ready := meta.FindStatusCondition(view.Conditions, "Ready")

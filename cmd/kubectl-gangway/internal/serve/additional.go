@@ -48,7 +48,8 @@ func (r *runner) readAdapterBases(ctx context.Context, m *model.Model) {
 			continue
 		}
 		if _, isRead := bases[a.Base]; !isRead {
-			// The engine does not need this repository, which may be private. Without it, only the names are compared.
+			// The error is ignored, because the engine does not need this repository, which may be private. Without the
+			// repository, only the model names are compared.
 			bases[a.Base], _ = r.hub.Read(ctx, a.Base)
 		}
 		if base := bases[a.Base]; base != nil {

@@ -229,8 +229,8 @@ func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.
 	return err
 }
 
-// withRemovals recursively adds a null field to value for each field that only the earlier map has, and returns value.
-// kubectl apply removes fields that are null.
+// withRemovals sets a field of the value map to null if only the earlier map has that field, so that kubectl apply
+// removes it. It does the same in nested maps, and returns the value map.
 func withRemovals(value, earlier map[string]any) map[string]any {
 	for key := range earlier {
 		inner, isObject := value[key].(map[string]any)

@@ -134,7 +134,7 @@ func (r *runner) readGateways(ctx context.Context, c *manifest.Cluster) error {
 		}
 		g.Services = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return s.Labels[names.LabelGateway] != g.Name })
 		g.Controller = class.Spec.ControllerName
-		if g.Controller == "" && g.Spec.GatewayClassName == "gangway" { // Many users may not read the GatewayClass that the chart installs.
+		if g.Controller == "" && g.Spec.GatewayClassName == "gangway" { // Infer the controller from the class name, because many users are not allowed to read the GatewayClass that the chart installs.
 			g.Controller = names.GatewayController
 		}
 		c.Gateways = append(c.Gateways, g)

@@ -48,7 +48,8 @@ func credentialExposure(argument, name string) string {
 func credentialNotes(args []string) (notes []string) {
 	command := commandline.Own(&corev1.Container{Args: args})
 	for flag := range command.Flags() {
-		// A reference to a variable, such as $(KEY), is reported as Unreadable and exposes nothing.
+		// A reference to a variable, such as $(KEY), has the value commandline.Unreadable here. It does not expose a
+		// credential.
 		isShown := func(value string) bool {
 			return value != "" && value != commandline.Unreadable && isCredential(flag.Name, value)
 		}

@@ -60,10 +60,10 @@ func (r *runner) readSelector(ctx context.Context, e manifest.Existing) string {
 	return ""
 }
 
-// keepEarlierChoices ensures that repeating a command that created a model with an earlier release leaves the model
-// unchanged. Without --overwrite, it copies the settings that serve would choose differently today from before to
-// after, and adds a note. The fields in kubectl's last-applied-configuration annotation show which release wrote the
-// model.
+// keepEarlierChoices leaves a model unchanged when a user repeats the command that created it with an earlier release.
+// Unless --overwrite is set, it copies the settings that the serve command would choose differently today from the
+// existing model (before) to the new one (after), and adds a note. The fields in kubectl's last-applied-configuration
+// annotation show which release wrote the model.
 func (r *runner) keepEarlierChoices(d *decision, before, after *workloadv1alpha1.ModelServing) {
 	record := before.Annotations[corev1.LastAppliedConfigAnnotation]
 	if r.overwrite || record == "" || strings.Contains(record, `"leaveFailingNodes"`) || len(before.Spec.Template.Roles) != 1 {

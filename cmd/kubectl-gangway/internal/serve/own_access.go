@@ -18,8 +18,8 @@ import (
 )
 
 // secretForms describes the credentials Secret for each kind of bucket, and for an image registry. At least one of the
-// Secret's keys must match key. kind and arguments are the arguments of kubectl create secret that create such a
-// Secret.
+// Secret's keys must match the regular expression in the key field. The kind and arguments fields are what to pass to
+// kubectl create secret to create such a Secret.
 var secretForms = map[weightsurl.Scheme]struct {
 	key             *regexp.Regexp
 	kind, arguments string

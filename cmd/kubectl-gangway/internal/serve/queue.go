@@ -90,8 +90,9 @@ func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.Model
 	}
 }
 
-// withQueue adjusts a change for Kueue. It gives the Pods the tolerations and node labels of their flavors, and records whether the queue
-// lacks quota for a replica or for the surge. before is nil for a new model.
+// withQueue adjusts the input of the capacity check for Kueue. It gives the Pods the tolerations and node labels of
+// their flavors, and records whether the queue lacks quota for a replica or for the surge. The before argument is nil
+// for a new model.
 func (r *runner) withQueue(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing, change capacitycheck.Change) (capacitycheck.Change, error) {
 	queue, assigned := d.Hardware.Queue, d.Hardware.Assigned
 	if queue == nil {

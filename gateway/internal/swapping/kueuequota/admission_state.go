@@ -81,8 +81,8 @@ func (w *Workload) rejections() map[string]rejection {
 	return all
 }
 
-// allows reports whether a PodSet could get one of a group's flavors. If the PodSet fits into a resource group, Kueue's message does not
-// mention that group's flavors.
+// allows reports whether the PodSet could get the given flavor of a resource group. It also returns true if Kueue's
+// message mentions none of the group's flavors, because Kueue omits them if the PodSet fits into that group.
 func (r rejection) allows(group ResourceGroup, flavor string) bool {
 	return r.flavors[flavor] || !slices.ContainsFunc(group.Flavors, func(f FlavorQuotas) bool {
 		_, isNamed := r.flavors[f.Name]

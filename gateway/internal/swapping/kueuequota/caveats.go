@@ -69,8 +69,9 @@ func (o *Objects) IsReclaimed(clusterQueue string, quota Quota) bool {
 	})
 }
 
-// IsOutdated reports whether a waiting Workload may lack more than Kueue has reported. Kueue evaluates it again when quota is released,
-// but not always when another Workload takes some, or when its ClusterQueue is edited.
+// IsOutdated reports whether a waiting Workload may lack more quota than Kueue has reported. Kueue evaluates the
+// Workload again when quota is released. It does not always do so when another Workload takes quota, or when the
+// ClusterQueue is edited.
 func (o *Objects) IsOutdated(w *Workload, quota Quota) bool {
 	created := w.CreationTimestamp.Time
 	isEdit := func(f metav1.ManagedFieldsEntry) bool {

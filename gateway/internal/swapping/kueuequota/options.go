@@ -21,8 +21,9 @@ type Option struct {
 // flavorsByPodSet contains one flavor for each resource group that a PodSet uses.
 type flavorsByPodSet map[string][]string
 
-// Options returns the ways in which Kueue could admit a replica whose Workload is w. There are none if some PodSet has no usable
-// flavor. Without a verdict, for example because w is nil, any flavor is possible and no shortfall is known.
+// Options returns the ways in which Kueue could admit a replica whose Workload is w. There are none if some PodSet has
+// no usable flavor. Without an admission decision from Kueue, for example because w is nil, any flavor is possible and
+// no shortfall is known.
 func (o *Objects) Options(w *Workload, clusterQueue string, pods []*corev1.Pod) (options []Option) {
 	switch w.AdmissionState() {
 	case Admitted, AwaitsChecks:
@@ -51,7 +52,8 @@ func (o *Objects) Options(w *Workload, clusterQueue string, pods []*corev1.Pod) 
 	return options
 }
 
-// assumedWorkload returns a placeholder for a Workload without a verdict. Its only PodSet requests every resource that the Pods use.
+// assumedWorkload returns a placeholder for a Workload for which no decision from Kueue is known. Its only PodSet
+// requests every resource that the Pods use.
 func assumedWorkload(pods []*corev1.Pod) *Workload {
 	requests := corev1.ResourceList{}
 	for _, pod := range pods {

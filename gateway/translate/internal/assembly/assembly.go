@@ -141,8 +141,8 @@ func (in Input) chains(t listeners.Table) (chains []ir.Chain) {
 }
 
 // filters returns the Filters of a Gateway's policies, plus the Filters that configure the Gateway itself. Routes do
-// not refer to the latter, so a proxy Pod that does not support one of them still serves all routes, and is not sent
-// that Filter.
+// not refer to the Gateway's own Filters. A proxy Pod that does not support such a Filter is therefore not sent it, and
+// still serves all routes.
 func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.Filter {
 	all := in.Policies.Filters.Get(name)
 	if in.Cluster.RunsEnvoy(name) {
@@ -153,8 +153,8 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 		i, _ := slices.BinarySearchFunc(all, f, targets.CompareFilters)
 		all = slices.Insert(slices.Clip(all), i, f)
 	}
-	// The seed for the IDs of stored responses is a UID, as it is for sessions. Without a UID, anyone could derive the
-	// key.
+	// The Gateway's UID is the seed for the IDs of stored responses. Sessions use a UID as their seed too. Without a
+	// UID, anyone could derive the key.
 	if g.UID != "" {
 		add(ir.Filter{Name: balancing.ResponsesFilter, Secret: []byte(g.UID)})
 	}

@@ -231,8 +231,8 @@ func (a *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
 }
 
 // occupy records that a route uses the given bindings. On a listener that does not serve HTTP, all connections for a
-// domain go to a single route. It therefore returns the bindings without the domains that older routes use, and the
-// quoted names of the affected listeners.
+// domain go to a single route. For such listeners, occupy therefore removes the domains that older routes use. It
+// returns the remaining bindings, and the quoted names of the affected listeners.
 func (a *gatewayAllocation) occupy(r *routes.Route, bindings []ListenerBinding) (left []ListenerBinding, shared []string) {
 	left = bindings
 	for i, p := range bindings {

@@ -135,9 +135,9 @@ func (b *Backends) Resolve(from objectindex.Ref, ref *gatewayv1.BackendObjectRef
 // Get returns the backend with the given ID, or nil if it no longer resolves.
 func (b *Backends) Get(id ID) *Backend { return b.find(id).backend }
 
-// read resolves the backend that a route asks for. In wanted, the port is 0 if the route does not name a port, and
-// HTTP1 means whichever HTTP version the port speaks. The result's ID has the actual values, and resolves to the same
-// backend.
+// read resolves the backend that a route asks for. In the wanted argument, the port is 0 if the route does not name a
+// port, and HTTP1 stands for whichever HTTP version the port uses. The result's ID has the actual port and protocol,
+// and resolves to the same backend.
 func (b *Backends) read(wanted ID) (*Backend, report.Problem) {
 	switch wanted.Kind {
 	case objectindex.Service:

@@ -52,7 +52,7 @@ func selectorProblem(pool *inferencev1.InferencePool) string {
 // pool resolves a reference to an InferencePool to the pool's Pods. The port in the reference is ignored, as the
 // Inference Extension requires. If the reference to the endpoint picker is invalid, requests are handled as if the
 // picker did not respond, so with the failure mode FailClose they do not reach any Pod. Connections from TCPRoutes and
-// TLSRoutes never use the picker, and are always handled in that way.
+// TLSRoutes never use the picker, so they are always handled as if it did not respond.
 func (b *Backends) pool(wanted ID) (*Backend, report.Problem) {
 	pool := b.cluster.InferencePools.Get(wanted.NamespacedName)
 	if pool == nil {

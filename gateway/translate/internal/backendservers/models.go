@@ -26,7 +26,7 @@ func servingPods(c *objectindex.Cluster, b *backends.Backend) []*corev1.Pod {
 	}
 	targets, err := modelbackends.Targets(c.ModelServings.Get(model.NamespacedName), c.Revisions.Get(model.NamespacedName), c.PodsOfModel(model))
 	if err != nil {
-		// The manager reports a broken revision, which must not cause an outage here.
+		// A broken revision must not cause an outage here, so keep the Pods. The manager reports the error.
 		return pods
 	}
 	return slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {

@@ -18,8 +18,8 @@ import (
 )
 
 // prefillDecode returns a model's prefill and decode servers. It uses the Pods that the manager has labeled as serving,
-// because the manager starts to drain a Pod when it removes the label, and leaves no gap between a Pod and its
-// replacement.
+// for two reasons. The manager starts to drain a Pod as soon as it removes that label, and it leaves no gap between a
+// Pod and its replacement.
 func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *balancing.PrefillDecode {
 	ms := c.ModelServings.Get(model.NamespacedName)
 	if ms == nil {
@@ -44,8 +44,8 @@ func prefillDecode(c *objectindex.Cluster, model objectindex.Ref, r ranks) *bala
 			result.Servers = append(result.Servers, r.servers(server, func(p extraPort) bool { return p.isReady })...)
 		}
 	}
-	// A prefill server without a decode partner is omitted. A model's first server releases the buffered requests, so
-	// it must be able to serve them.
+	// A prefill server without a decode partner is omitted. Buffered requests are released as soon as a model has its
+	// first server, so that server must be able to serve them.
 	for group, pods := range rolesByGroup(c.PodsOfModel(model), isSGLang) {
 		for i, partners := range origins.Partners(pods.prefill, pods.decode) {
 			if i == 0 {
@@ -67,9 +67,9 @@ func isLastResort(pod *corev1.Pod) bool {
 
 type rolePods struct{ prefill, decode []*corev1.Pod }
 
-// rolesByGroup returns the prefill and decode Pods that get requests, by ServingGroup. A terminating or standby prefill
-// server is kept as a last resort only if decode cannot serve alone, because vLLM's decode engine can crash if the
-// prefill server exits before its KV cache transfer is read.
+// rolesByGroup returns the prefill and decode Pods that get requests, by ServingGroup. It omits a terminating or
+// standby prefill server, because vLLM's decode engine can crash if the prefill server exits before its KV cache
+// transfer is read. If decode cannot serve alone (needsPrefill), such a server is kept as a last resort.
 func rolesByGroup(pods []*corev1.Pod, needsPrefill bool) map[string]rolePods {
 	groups := map[string]rolePods{}
 	for _, pod := range modelbackends.Newest(pods) {

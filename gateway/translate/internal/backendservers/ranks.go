@@ -227,8 +227,8 @@ func (r ranks) endpoints(entries []ir.Endpoint) []ir.Endpoint {
 	return all.list()
 }
 
-// servers returns an entry Pod's server, plus a copy for each extra port of its role replica for which counts returns
-// true.
+// servers returns an entry Pod's server, plus a copy of it for each extra port of its role replica. It skips the ports
+// for which the counts function returns false.
 func (r ranks) servers(entry balancing.Server, counts func(extraPort) bool) []balancing.Server {
 	all := []balancing.Server{entry}
 	for _, p := range r.extraPorts[entry.Address] {
@@ -241,7 +241,8 @@ func (r ranks) servers(entry balancing.Server, counts func(extraPort) bool) []ba
 	return all
 }
 
-// names returns a copy of ofEntries in which each extra port serves the same model names as its entry Pod.
+// names extends ofEntries, the model names that the entry Pods serve, to the extra ports. In the returned copy, each
+// extra port serves the same model names as its entry Pod.
 func (r ranks) names(ofEntries *balancing.Names) *balancing.Names {
 	if ofEntries == nil || len(r.extraPorts) == 0 {
 		return ofEntries

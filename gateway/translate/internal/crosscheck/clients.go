@@ -15,8 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// clients checks each policy's client names and keys against the higher-level policies. The names in a policy that
-// authenticates its own clients do not depend on any route, so package token checks those names instead.
+// clients checks each policy's client names and keys against the higher-level policies. If a policy authenticates its
+// own clients, its client names do not depend on any route, so package token checks them instead.
 type clients struct {
 	// chains lists the policy chains that each policy belongs to. Routes that fail closed are omitted, because the
 	// policy with the keys may be missing from their chain.
@@ -90,7 +90,8 @@ func (c *clients) note(name objectindex.Ref, p *gangwayv1alpha1.TokenPolicy) str
 	isRoute := func(t policies.Target) bool {
 		return t.Kind == objectindex.HTTPRoute || t.Kind == objectindex.GRPCRoute
 	}
-	// With only jwt and without allowUnlisted, spec.clients really does list everyone who is admitted.
+	// If a policy authenticates only with spec.jwt, and no issuer sets allowUnlisted, spec.clients really does list
+	// everyone who is admitted.
 	admitsUnlisted := len(p.Spec.JWT) == 0 || p.Spec.APIKeys != nil ||
 		slices.ContainsFunc(p.Spec.JWT, func(issuer gangwayv1alpha1.TokenPolicyIssuer) bool { return issuer.AllowUnlisted })
 	if len(p.Spec.Clients) == 0 || len(p.Spec.AllowedClients) > 0 || !admitsUnlisted || !slices.ContainsFunc(policies.TargetsOf(p), isRoute) {

@@ -71,7 +71,7 @@ func newRequestFlows(c *objectindex.Cluster, attachments *attachment.Attachments
 			put(struct{}{})
 		}
 	})
-	// Routes depend on this table instead of on the count, which changes with each new policy.
+	// Routes depend on the anyPolicy table instead of on the count table, which changes with each new policy.
 	anyPolicy := memo.Each(count, func(struct{}, []struct{}) *struct{} { return &struct{}{} })
 	return memo.Each(attachments.Routes, func(_ objectindex.Ref, a *attachment.Attachment) *[]requestFlow {
 		if anyPolicy.Get(struct{}{}) == nil {

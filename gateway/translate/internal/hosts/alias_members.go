@@ -74,8 +74,9 @@ func interchangeable(entries []entry, positions []int) map[ir.Value][]int {
 	return groups
 }
 
-// weight returns the rule's traffic weight, or -1 if the rule responds with an error, as when a deleted model's Service
-// is removed before its route. In the first position, such a rule would make the whole alias fail on older proxy Pods.
+// weight returns the rule's traffic weight. It returns -1 if the rule responds with an error, as when a deleted model's
+// Service is removed before its route. That sorts the rule last, because as the first of an alias's rules it would make
+// the whole alias fail on older proxy Pods.
 func (e entry) weight() int32 {
 	if !e.forwards() {
 		return -1

@@ -40,9 +40,10 @@ func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []
 	return findings
 }
 
-// resolveFallback returns the FallbackResolved condition for one model. rules are the model's rules, and named are the
-// rules in its namespace that match the fallback's name. The fallback is resolved if the first rule that forwards any
-// of the model's paths belongs to another route, or shares its alias with another route's rule.
+// resolveFallback returns the FallbackResolved condition for one model. The rules argument holds the model's rules, and
+// the named argument holds the rules in its namespace that match the fallback's name. The result depends on the first
+// of the named rules that forwards any of the model's paths. The fallback is resolved if that rule belongs to another
+// route, or shares its alias with another route's rule.
 func resolveFallback(rules, named []entry, known *comparisons) metav1.Condition {
 	model := rules[0].source
 	notFound := func(format string, args ...any) metav1.Condition {

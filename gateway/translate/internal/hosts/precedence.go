@@ -24,8 +24,8 @@ func compareEntries(a, b entry) int {
 	}
 }
 
-// byPrecedence returns a host's rules in the order in which they are matched. entries must already be sorted with
-// compareEntries.
+// byPrecedence returns a host's rules in order of precedence: the first rule that matches a request applies. entries
+// must already be sorted with compareEntries.
 func byPrecedence(entries []entry) []entry {
 	for len(entries) > 0 && entries[0].Rule == nil {
 		entries = entries[1:]
@@ -69,7 +69,8 @@ func compareSources(a, b *routes.Route) int {
 }
 
 // pathRank returns the path length by which a rule is ranked. On a host that also has named models, the host's default
-// model ranks as if it had no paths. Otherwise, it would take the requests for models with a shorter path.
+// model ranks as if it had no paths. Otherwise, it would take the requests for named models whose paths are shorter
+// than its own.
 func (e entry) pathRank(hasModels bool) int {
 	if e.IsHostDefault && hasModels {
 		return len(routes.AllPaths.Value)

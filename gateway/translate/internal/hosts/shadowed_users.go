@@ -16,9 +16,9 @@ import (
 // route.
 const reasonModelRoute = "ModelRoute"
 
-// findShadowedUsers returns a finding for each user-written route that loses requests to a model's route. own contains
-// the host's rules in order of precedence. wider contains user-written rules on wildcard hosts that cover this host,
-// which proxy Pods do not consult for it.
+// findShadowedUsers returns a finding for each user-written route that loses requests to a model's route. The own
+// argument contains the host's rules in order of precedence. The wider argument contains user-written rules on wildcard
+// hosts that cover this host. Proxy Pods do not consult those rules for this host.
 func findShadowedUsers(domain string, own, wider []entry, known *comparisons) (findings []finding) {
 	var models []entry
 	present, found := sets.New[objectindex.Ref](), sets.New[objectindex.Ref]()
@@ -51,9 +51,9 @@ func findShadowedUsers(domain string, own, wider []entry, known *comparisons) (f
 	return findings
 }
 
-// losesOnSameHost reports whether a model's rule, which has precedence, takes all of e's requests, or some requests
-// that e is intended for. A web application or a default route next to the models is intended only for the requests
-// that the models do not match.
+// losesOnSameHost reports whether e loses requests to a model's rule that has precedence over it. That is the case if
+// the rule takes all of e's requests, or some of the requests that e is intended for. A web application or a default
+// route next to the models is intended only for the requests that the models do not match.
 func (e entry) losesOnSameHost(model entry, known *comparisons) bool {
 	name := model.exactName()
 	hasSameName := name == e.exactName()
@@ -64,9 +64,9 @@ func (e entry) losesOnSameHost(model entry, known *comparisons) bool {
 	return (isSecondDefault || e.isMeantFor(model)) && e.competesWith(model, known)
 }
 
-// losesOnNarrowerHost reports whether a model on a more specific host takes requests that e is intended for. It ignores
-// models in other namespaces unless e routes to them, because other teams may well use the same model names on their
-// own hosts.
+// losesOnNarrowerHost reports whether the given model, on a more specific host, takes requests that the entry e is
+// meant to serve. It ignores a model in another namespace unless e routes to it, because other teams may well use the
+// same model names on their own hosts.
 func (e entry) losesOnNarrowerHost(model entry, known *comparisons) bool {
 	isRelated := e.source.Namespace == model.source.Namespace || e.reaches(model)
 	return isRelated && e.isMeantFor(model) && e.competesWith(model, known)
@@ -88,14 +88,15 @@ func (e entry) hasModelBackend() bool {
 }
 
 // isUsersRuleForModels reports whether e is a user-written HTTPRoute rule that matches a model name or has a model
-// backend. A model on a more specific host cannot shadow any other rule.
+// backend. Only such rules can be shadowed by a model on a more specific host.
 func (e entry) isUsersRuleForModels() bool {
 	return e.Rule != nil && e.source != nil && e.source.Kind == objectindex.HTTPRoute && !e.source.IsOfModel && !e.IsUnlisted &&
 		(routes.ModelOf(e.Route) != "" || e.hasModelBackend())
 }
 
 // describeLoss returns the Shadowed message for a user-written rule that loses requests to a model. It reveals the
-// model's route, name and host only if both are in the same namespace, whose readers are allowed to know them.
+// model's route, name and host only if the rule and the model are in the same namespace, because users who can read
+// that namespace are allowed to know these details.
 func describeLoss(domain string, user, model entry) string {
 	rule := "spec.rules[" + strings.Split(user.Name, "/")[2] + "]" // The name is NAMESPACE/NAME/RULE/MATCH.
 	if user.source.Namespace != model.source.Namespace {

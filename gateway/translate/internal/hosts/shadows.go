@@ -18,8 +18,8 @@ import (
 )
 
 // The manager divides a host among the models' gatewayRefs, but not among user-written HTTPRoutes. Those routes follow
-// the specification's precedence, and the status of a model's route reports when one of them takes the model's
-// requests. shadowed_users.go handles the reverse case.
+// the precedence in the Gateway API specification, so one of them can take a model's requests. The status of the
+// model's route then reports that. shadowed_users.go handles the reverse case.
 
 // reasonOtherRoute is the reason in the Shadowed condition of a model's route that loses requests to a user-written
 // route.
@@ -58,9 +58,9 @@ func findShadowedModels(entries []entry, own int, known *comparisons) (findings 
 	return findings
 }
 
-// shadows reports whether e, which has precedence, takes inference requests away from a model. It does not count if a
-// team diverts some of its own requests by a header, a query parameter or a more specific host, or if e itself routes
-// to the model.
+// shadows reports whether e, which has precedence, takes inference requests away from a model. It returns false if e
+// itself routes to the model. It also returns false if e is in the model's namespace and diverts only some requests, by
+// a header, a query parameter or a more specific host.
 func (e entry) shadows(model entry, onNarrowerHost bool, known *comparisons) bool {
 	hasOtherHeader := slices.ContainsFunc(e.Match.Headers, func(h ir.NamedValue) bool { return h.Name != routes.ModelHeader })
 	conditional := onNarrowerHost || len(e.Match.Query) > 0 || hasOtherHeader
@@ -138,7 +138,7 @@ func (c *comparisons) matches(v ir.Value, text string) bool {
 }
 
 // describeShadow returns the Shadowed message for a model that loses requests to a user-written route. It names that
-// route only if both are in the same namespace, whose readers are allowed to know it.
+// route only if the route is in the model's namespace, where readers of the message are allowed to know the name.
 func describeShadow(user, model entry) string {
 	requests := "requests for this host"
 	if name := routes.ModelOf(model.Route); name != "" {

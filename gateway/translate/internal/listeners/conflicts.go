@@ -78,8 +78,9 @@ func markOverlaps(listeners []*Listener) {
 	}
 }
 
-// describe returns how the status of l refers to another listener. It names the listener only if both belong to the
-// same object, because the readers of a ListenerSet may not be allowed to see the Gateway or other ListenerSets.
+// describe returns the words with which the status of l refers to the other listener. It names that listener only if
+// both listeners belong to the same object, because the readers of a ListenerSet may not be allowed to see the Gateway
+// or other ListenerSets.
 func (l *Listener) describe(other *Listener) string {
 	if l.Parent == other.Parent {
 		return fmt.Sprintf("Listener %q", other.Name)

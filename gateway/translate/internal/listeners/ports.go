@@ -147,8 +147,8 @@ func (n neighbors) reservedFor(l *Listener) []string {
 	return []string{l.Hostname}
 }
 
-// maxMisdirected is the maximum number of listeners on a port for which each listener's Table lists every other
-// listener's domain separately.
+// maxMisdirected limits the size of the listeners' Tables. If a port has at most this many listeners, each listener's
+// Table can list every other listener's domain separately. See misdirectedAt.
 const maxMisdirected = 32
 
 // misdirectedAt returns the domains of the port's other listeners, for which l responds with status 421. If another

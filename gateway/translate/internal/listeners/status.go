@@ -94,8 +94,8 @@ func (r reader) gatewayConditions(g *Gateway, unresolved report.Problem) []metav
 	}
 	target := auditlog.DecodeTarget(r.cluster.Parameter(g.Gateway, auditlog.TargetParameter))
 	if target.IsMistyped || r.cluster.Parameter(g.Gateway, auditlog.EndpointParameter) != "" {
-		// This is a placeholder. The status writer replaces it with what the proxy Pods report, and compares their
-		// audit rules with the rules ID in the message.
+		// This condition is a placeholder, whose message holds the ID of the audit rules. The status writer replaces it
+		// with what the proxy Pods report, and compares their audit rules with that ID.
 		all = append(all, metav1.Condition{
 			Type: conditions.AuditLogReady, Status: metav1.ConditionUnknown, Reason: conditions.ReasonAuditLogPending, Message: target.Rules,
 			ObservedGeneration: g.Generation,

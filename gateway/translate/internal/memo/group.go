@@ -11,8 +11,8 @@ func Group[G, K comparable, S, T any](from *Table[K, S], compare func(a, b T) in
 	return Merge(from.graph, compare, From(from, emit))
 }
 
-// Count returns a Table that counts how often emit names each key. The count is the length of the key's list of empty
-// items.
+// Count returns a Table that counts how often the emit function reports each key. A key's value is a list of empty
+// structs, whose length is the count.
 func Count[G, K comparable, S any](from *Table[K, S], emit func(S, func(G))) *Table[G, []struct{}] {
 	return Merge(from.graph, func(_, _ struct{}) int { return 0 }, func(remove, add func(G, struct{})) {
 		removeOne, addOne := func(key G) { remove(key, struct{}{}) }, func(key G) { add(key, struct{}{}) }

@@ -39,8 +39,8 @@ func FromList[T, K comparable, V any](t *Table[K, V], entryOf func(T) (K, V)) fu
 	}
 }
 
-// sharingKeys returns the items that comparing two lists does not handle correctly, because another item has or had the
-// same key. This happens when two watches deliver the same object.
+// sharingKeys returns the items whose key another item has or had. This happens when two watches deliver the same
+// object. FromList's comparison of the old and new lists does not handle such items correctly.
 func sharingKeys[T, K comparable, V any](t *Table[K, V], items []T, entryOf func(T) (K, V)) (shared []T) {
 	seen := make(map[K]bool, len(items))
 	for _, item := range items {

@@ -208,8 +208,8 @@ func (e *entry[K, V]) compute(f func(K) (V, bool)) (V, bool) {
 	return value, exists
 }
 
-// dropIfUnused removes an entry that has no readers, if it either belongs to a Func, or has no value and no
-// dependencies that could give it one.
+// dropIfUnused removes an entry that has no readers. Unless the entry belongs to a Func, it is kept while it has a
+// value, or has dependencies that could give it a value.
 func (e *entry[K, V]) dropIfUnused() {
 	t := e.table
 	isNeeded := e.readers != nil || t.onDemand == nil && (e.exists || len(e.reads) > 0)

@@ -17,8 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// Objects mirrors translate.Resources, which documents the fields. That type is released and must stay in its package,
-// so a type conversion makes the compiler check that the two are identical.
+// Objects mirrors translate.Resources, which documents the fields. That type is part of the released Go API, so it must
+// stay in its package. A conversion between the two types makes the compiler check that they are identical.
 type Objects struct {
 	GatewayClasses      []*gatewayv1.GatewayClass
 	Gateways            []*gatewayv1.Gateway

@@ -68,15 +68,15 @@ type Effects struct {
 	// dropped.
 	Filters []ir.Filter
 	// IsAccessPolicy is true if the policy restricts requests. If such a policy is invalid, or the rule that it targets
-	// is gone, routes respond with status 503 instead of being served without it. The same applies if its listener is
-	// gone and only one other listener can have replaced it. An access policy that loses a conflict is merely skipped,
-	// except as described for Authenticates and IsPrivate.
+	// is gone, routes respond with status 503 instead of being served without the policy. The same applies if the
+	// listener that it targets is gone, and only one other listener could be that listener's replacement. An access
+	// policy that loses a conflict is merely skipped, except as described for Authenticates and IsPrivate.
 	IsAccessPolicy bool
 	// Authenticates is true if the policy requires an API key or a token. If it loses a conflict to a policy that does
 	// not, routes respond with status 503.
 	Authenticates bool
-	// IsPrivate is true if the policy admits only specific clients. Routes respond with status 503 if it loses any
-	// conflict, or if neither it nor a higher-level policy authenticates clients.
+	// IsPrivate is true if the policy admits only specific clients. Routes respond with status 503 if such a policy
+	// loses any conflict. They also do so if neither this policy nor a higher-level policy authenticates clients.
 	IsPrivate bool
 	// Issuers are the OIDC issuers whose keys the control plane must fetch.
 	Issuers []policies.Issuer

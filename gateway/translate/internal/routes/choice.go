@@ -46,8 +46,8 @@ func (r *reader) readChoice() (c Choice) {
 
 // annotationOfModel returns the value of an annotation that only a model's route may use, or "" for a user-written
 // route. It checks the owner reference instead of IsOfModel, because a model that is being deleted must keep its
-// traffic weight, or its route would take all of the alias's traffic. A forged owner reference affects only its own
-// namespace.
+// traffic weight. Otherwise its route would take all of the alias's traffic. A forged owner reference affects only its
+// own namespace.
 func (r *reader) annotationOfModel(key, field string) string {
 	value := r.object.GetAnnotations()[key]
 	if !modelinfo.ControllerOf(r.object).IsModel() && value != "" {

@@ -69,7 +69,7 @@ func (r *reader) grpcPath(path *field.Path, m *gatewayv1.GRPCMethodMatch) ir.Val
 		invalidBefore := len(r.invalid)
 		joined := "/" + part("service", service) + "/" + part("method", method)
 		if len(r.invalid) == invalidBefore && r.envoy.Refusal == "" {
-			r.checkRegex(path, joined) // Two valid parts can be too large when combined, and an unterminated \Q quotes everything after it.
+			r.checkRegex(path, joined) // Check the joined expression too. Two valid expressions can be too large when combined, and an unterminated \Q quotes everything after it.
 		}
 		return ir.Value{Kind: ir.Regex, Value: joined}
 	default:

@@ -22,9 +22,9 @@ const ModelHeader = "x-gateway-model-name"
 // AllPaths is the path match that matches every path.
 var AllPaths = ir.Value{Kind: ir.Prefix, Value: "/"}
 
-// addRouteRules attaches routerules.Rules to each rule of an HTTPRoute. They tell the proxy which operator paths
-// (endpoints that control or inspect an engine) clients may reach, whether to remove the request fields that make an
-// engine connect to another engine, and how to handle aliases, traffic weights and the fallback.
+// addRouteRules attaches routerules.Rules to each rule of an HTTPRoute. The Rules tell the proxy which operator paths
+// (endpoints that control or inspect an engine) clients may reach. They also say whether to remove the request fields
+// that make an engine connect to another engine, and how to handle aliases, traffic weights and the fallback.
 func (r *reader) addRouteRules() {
 	if r.route.Kind != objectindex.HTTPRoute {
 		return
@@ -102,9 +102,9 @@ func referTo(rules routerules.Rules) []ir.FilterRef {
 	return []ir.FilterRef{{Name: routerules.Filter, Policy: rules.Encode(), Optional: true}}
 }
 
-// closeUnlistedPaths adds a rule that returns 404 for all other paths, for each model name in the route of a gatewayRef
-// that lists paths. This keeps such requests from going to the host's default, keeps the models in the host's model
-// list, and tells the client the reason.
+// closeUnlistedPaths applies to the route of a gatewayRef that lists paths. For each model name in the route, it adds a
+// rule that returns 404 for all other paths. This keeps such requests from going to the host's default, keeps the
+// models in the host's model list, and tells the client the reason.
 func (r *reader) closeUnlistedPaths() {
 	closed := sets.New[string]()
 	for i, x := range r.rules {

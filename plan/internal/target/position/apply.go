@@ -104,8 +104,9 @@ func (t *Table) freeOrdinal() int {
 	return ordinal
 }
 
-// keepReplacements keeps at most allowed of the waiting replacements, and drops the others. It prefers those that serve
-// or can start, with the healthiest first. It returns how many more replacements are allowed.
+// keepReplacements keeps as many waiting replacements as the allowed argument permits, and drops the others. It prefers
+// the replacements that serve or can start, with the healthiest first. It returns how many more replacements are
+// allowed.
 func (t *Table) keepReplacements(allowed int) int {
 	var viable, others []int
 	for _, ordinal := range sortedKeys(t.waiting) {
@@ -166,8 +167,8 @@ func (t *Table) neededReplacements() []wait {
 	return slices.Concat(lost, others)
 }
 
-// hasReplacement reports whether a replacement exists for a position. A replacement that is being deleted counts too,
-// unless its node is lost or being terminated, because its deletion or its drain can then take minutes.
+// hasReplacement reports whether a replacement exists for a position. A replacement that is being deleted counts too.
+// The exception is one whose node is lost or being terminated, because its deletion or its drain can then take minutes.
 func (t *Table) hasReplacement(position int) bool {
 	for ordinal, record := range t.records {
 		if record.Position != position || record.Node == "" {
@@ -194,7 +195,7 @@ func (t *Table) Predecessor(ordinal int) (stuck int, found bool) {
 }
 
 // Records returns the records to store for the next plan, by ordinal. An unwanted group or replica keeps its record
-// until its Pods are gone, so that all plans agree on which of them is superseded.
+// until its Pods are gone, so that all plans agree on which group or replica has lost its position.
 func (t *Table) Records() map[int]Record {
 	records := map[int]Record{}
 	for ordinal, record := range t.records {

@@ -59,21 +59,23 @@ type Cluster interface {
 	// NodeDisruption returns which node a unit is losing, and why. recorded is the node for which the unit already has
 	// a replacement, or "".
 	NodeDisruption(ordinal int, recorded string) facts.NodeDisruption
-	// RunsOn reports whether a unit has an active Pod on a node.
+	// RunsOn reports whether a group or role replica has an active Pod on a node.
 	RunsOn(ordinal int, node string) bool
 	// IsOnTerminatingNode reports whether a unit has a Pod on a node that has a termination notice or is shutting down.
 	IsOnTerminatingNode(ordinal int) bool
-	// IsRepelledBy reports whether a unit has a Pod on a node that the scheduler would not choose for that Pod again.
+	// IsRepelledBy reports whether a group or role replica has a Pod on the given node, and the scheduler would not
+	// choose that node for the Pod again.
 	IsRepelledBy(ordinal int, node string) bool
-	// IsAsStrong reports whether a unit has at least as many available replicas of each role as another unit. Replicas
-	// beyond a role's count in the spec are ignored.
+	// IsAsStrong reports whether a group or role replica has at least as many available replicas of each role as the
+	// other one. Replicas beyond a role's count in the spec are ignored.
 	IsAsStrong(ordinal, other int) bool
 	// CanServeWithout reports whether a unit serves reliably and has at least as many available replicas as another
 	// unit (see IsAsStrong), so that the other unit can be deleted.
 	CanServeWithout(ordinal, other int) bool
 	// CanStart reports whether a unit that does not serve yet has nodes and is within its progress deadline.
 	CanStart(ordinal int) bool
-	// LacksQuota reports whether a unit needs admission by a queue, and none of its Pods has been admitted yet.
+	// LacksQuota reports whether a group or role replica needs admission by a queue, and none of its Pods has been
+	// admitted yet.
 	LacksQuota(ordinal int) bool
 }
 
@@ -83,15 +85,16 @@ type Slot struct {
 	// ReplacementFor describes the node that the original is losing. It is set only for a replacement replica that
 	// waits to take over.
 	ReplacementFor facts.NodeDisruption
-	// Extra is true if another unit holds the position. Scaling and partitions then ignore this unit.
+	// Extra is true if another ServingGroup or role replica holds the position. Scaling and partitions then ignore this
+	// one.
 	Extra bool
 }
 
 // IsPendingReplacement reports whether the unit is a replacement replica that waits to take over.
 func (s Slot) IsPendingReplacement() bool { return s.ReplacementFor.Node != "" }
 
-// wait describes the original that a waiting replacement replica will take over from, and the node disruption that
-// affects it.
+// wait describes what a replacement replica waits for: the original group or role replica that it will take over from,
+// and the node disruption that affects the original.
 type wait struct {
 	// holder is the ordinal of the original group or role replica.
 	holder     int
@@ -109,14 +112,14 @@ type Table struct {
 	holders map[int]int
 	// waiting contains the replacements that have not taken over yet, by ordinal.
 	waiting map[int]wait
-	// superseded contains the ordinals of the units that have lost their positions.
+	// superseded contains the ordinals of the groups or role replicas that have lost their positions.
 	superseded map[int]bool
 	// predecessors maps the ordinal of each replacement that Apply added for a stuck unit to the stuck unit's ordinal.
 	predecessors map[int]int
 }
 
-// Decide returns the positions of the existing groups or role replicas in units, which must be sorted by ordinal.
-// records contains the previous plan's records, by ordinal.
+// Decide returns the positions of the existing groups or role replicas. The units argument lists them, and must be
+// sorted by ordinal. The records argument contains the previous plan's records, by ordinal.
 func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
 	t := &Table{
 		cluster: cluster, units: map[int]*Unit{}, records: map[int]Record{},

@@ -62,14 +62,15 @@ func (t *Table) await(replacement, holder int, disruption facts.NodeDisruption) 
 	t.waiting[replacement] = wait{holder, disruption}
 }
 
-// compare chooses between a replacement that has Pods and holder, the original in its position. It returns the node
-// disruption for which the replacement keeps waiting, or reports that the replacement takes over. A replacement that
-// neither waits nor takes over is deleted.
+// compare chooses between a replacement that has Pods and the original that holds its position (the holder argument).
+// It either returns the node disruption for which the replacement keeps waiting, or reports that the replacement takes
+// over. A replacement that neither waits nor takes over is deleted.
 func (t *Table) compare(replacement, holder *Unit, disruption facts.NodeDisruption) (waitsFor facts.NodeDisruption, takesOver bool) {
 	hasLeft := disruption.Node == "" && !t.cluster.RunsOn(holder.Ordinal, t.records[replacement.Ordinal].Node)
 	switch {
 	case t.cluster.LacksQuota(replacement.Ordinal):
-		// The original would give up its quota, and a waiting job could take it.
+		// The replacement lacks quota. If it took over, the original would give up its own quota, and a waiting job
+		// could take that quota.
 		return disruption, false
 	case disruption.FailsToStart && replacement.Scheduled < holder.Scheduled && !t.isOnDisruptedNode(replacement, holder):
 		// The original's nodes are not being terminated, so it must not give up GPUs that the replacement lacks.
@@ -94,8 +95,8 @@ func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) 
 	isWeaker := !t.cluster.IsAsStrong(holder.Ordinal, replacement.Ordinal)
 	switch node := t.records[replacement.Ordinal].Node; {
 	case hasLeft && holder.Health == facts.Down:
-		// Both must load the model, and the replacement is ahead. But the original's other Pods stay if the replacement
-		// cannot start.
+		// Both the original and the replacement must load the model, and the replacement has a head start. But if the
+		// replacement cannot start, the original keeps its remaining Pods.
 		return facts.NodeDisruption{}, holder.Terminating || t.cluster.CanStart(replacement.Ordinal)
 	case hasLeft && (t.cluster.CanStart(replacement.Ordinal) || isWeaker):
 		return facts.NodeDisruption{Node: node, IsLost: true, Cause: "a role replica lost node " + node}, false
@@ -107,9 +108,9 @@ func (t *Table) compareAfterDisruption(replacement, holder *Unit, hasLeft bool) 
 	}
 }
 
-// isBetter reports whether a replacement serves well enough for the original (holder) to be deleted. A working original
-// stays until it loses a Pod along with its node or is released from standby (../standby.go), so that a taint alone
-// never deletes it.
+// isBetter reports whether a replacement serves well enough for the original (holder) to be deleted. A taint alone
+// never deletes a working original. Such an original stays until it loses a Pod along with its node, or until it is
+// released from standby (../standby.go).
 func (t *Table) isBetter(replacement, holder *Unit, isLost bool) bool {
 	if holder.Health == facts.Down {
 		return replacement.Health > facts.Down

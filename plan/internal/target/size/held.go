@@ -19,8 +19,8 @@ func decideHeld(p Pool, units []Unit) (surge int, change Change) {
 		}
 	}
 	surge = min(p.Surge, p.MaxSurge, facts.Count(failing, func(u Unit) bool { return !u.Terminating }))
-	// While an old unit is missing, a failing unit would count in its place instead of being removed, so the surge ends
-	// only if enough units exist.
+	// End the surge only if enough groups or role replicas exist. While an old one is missing, a failing one would
+	// count in its place instead of being removed.
 	if p.YieldsSurge && len(units) >= p.Wanted+surge {
 		surge = 0
 	}

@@ -55,8 +55,8 @@ type Unit struct {
 	Available, Terminating bool
 	// ScaledDown is true if the unit is terminating because an earlier plan removed it from the pool.
 	ScaledDown bool
-	// Progress ranks unavailable units by how much of each unit works or is about to. A scale-down prefers to keep
-	// units with higher values.
+	// Progress ranks unavailable groups or role replicas by how much of each is working, or is about to work. A
+	// scale-down prefers to keep those with higher values.
 	Progress int
 	// Cost is the sum of the deletion costs of the unit's Pods.
 	Cost int64
@@ -65,8 +65,8 @@ type Unit struct {
 	// HasCurrent is true if the unit has the revision that the rollout is leaving, so that a percentage partition can
 	// protect it.
 	HasCurrent bool
-	// Kind identifies the set of model names that the unit serves. It is set only if those names must remain available.
-	// A scale-down keeps one unit of each kind.
+	// Kind identifies the set of model names that the group or role replica serves. It is set only if those names must
+	// remain available. A scale-down keeps one group or replica for each value of Kind.
 	Kind string
 }
 
@@ -124,8 +124,8 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 	return surge, change
 }
 
-// reservedFirst returns the positions to add. It takes the free positions in p.Reserved first and then those in lowest,
-// which are the lowest free positions, up to a total of len(lowest).
+// reservedFirst returns the positions to add, as many as the lowest argument contains. That argument lists the lowest
+// free positions, but the free positions in p.Reserved are taken before them.
 func (p Pool) reservedFirst(units []Unit, lowest []int) (positions []int) {
 	if len(p.Reserved) == 0 {
 		return lowest
@@ -191,8 +191,8 @@ func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
 // byTier contains the candidates for removal in a scale-down, indexed by health tier.
 type byTier [tierStable + 1][]scale.Unit
 
-// candidates converts the units to the input of package scale, grouped by health tier, given that n of them will
-// remain. A percentage partition protects the best units with the current revision.
+// candidates converts the units to the input of package scale, grouped by health tier. n is the number of units that
+// will remain. A percentage partition protects the best units with the current revision.
 func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	var bestOfKinds []func(Unit) bool
 	for _, kind := range p.sparedKinds(units) {
@@ -217,8 +217,9 @@ func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	return all
 }
 
-// sparedKinds returns the values of Unit.Kind for which a scale-down keeps one working unit, with the updated kind
-// first. The list is limited to the wanted count, but always has space for the updated kind and one outdated kind.
+// sparedKinds returns the values of Unit.Kind for which a scale-down keeps one working group or role replica, with the
+// updated kind first. The list has at most p.Wanted entries, except that two are always allowed, for the updated kind
+// and one outdated kind.
 func (p Pool) sparedKinds(units []Unit) (kinds []string) {
 	for _, isOutdated := range []bool{false, true} {
 		for _, u := range units {
@@ -274,8 +275,8 @@ func (candidates byTier) resize(n int) (change Change) {
 	return change
 }
 
-// resizeSurgeFirst is like resize, but removes the surge positions first, so that a rollout leaves no gap in the ordinals. It falls
-// back to resize if that keeps healthier units.
+// resizeSurgeFirst is like resize, but removes the surge positions first, so that a rollout leaves no gap in the
+// ordinals. It returns the result of resize instead if that result keeps healthier units.
 func (p Pool) resizeSurgeFirst(units []Unit, n int) Change {
 	candidates := p.candidates(units, n)
 	all := slices.Concat(candidates[:]...)

@@ -2,9 +2,10 @@ package version
 
 import "github.com/gangway-serving/gangway/plan/internal/facts"
 
-// selectProtected returns which units a percentage partition excludes from the rollout, and whether there are fewer
-// than it requires. It selects the units with the current revision first, and then units without Pods, which get that
-// revision as a result. It never selects a unit that runs another revision.
+// selectProtected returns which units (ServingGroups or role replicas) a percentage partition excludes from the
+// rollout. isShort is true if fewer units are protected than the partition requires. Units with the current revision
+// are selected first. Units without Pods come next, and get the current revision as a result. A unit that runs another
+// revision is never selected.
 func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 	protected = make([]bool, len(units))
 	selected := 0
@@ -24,8 +25,9 @@ func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 	// A group that is waiting for quota ranks like a group without Pods. Becoming protected can change its size, which recreates its Pods.
 	// If the group lost its protection while it had no Pods, it would be recreated in a loop.
 	selectUpTo(p.Partition, func(o Origin) bool { return p.HasCurrent(o) && !o.Queued })
-	// Units with a withdrawn revision become protected when the rollout replaces them. The surge that was added for
-	// them is removed afterward, so it must not be protected instead of them.
+	// Units with a withdrawn revision become protected when the rollout replaces them, so the limit leaves part of the
+	// partition for them. The surge that was added for these units must not be protected instead, because it is removed
+	// afterward.
 	limit := p.Partition - min(p.Surge, p.countWithdrawn(units))
 	// A unit that had the update revision comes last, so that a canary is still a canary after it recovers.
 	selectUpTo(limit, func(o Origin) bool { return p.HasCurrent(o) || !o.Pinned && !SameTemplate(p.Role, o.Own, p.Update) })

@@ -23,8 +23,8 @@ type Pool struct {
 	// nil for role replicas that only follow their group.
 	Update, Current *state.Revision
 	Paused          bool
-	// Partition excludes the positions below it from the rollout. With IsPercentage, it excludes that many units with
-	// the current revision instead, regardless of their positions.
+	// Partition is the number of lowest positions that the rollout does not update. With IsPercentage, it is instead
+	// the number of ServingGroups or role replicas that keep the current revision, regardless of their positions.
 	Partition    int
 	IsPercentage bool
 	// Surge is the number of units that the rollout has added.
@@ -58,13 +58,15 @@ type Unit struct {
 
 // Choice is the revision that Decide chose for one group or role replica, and how the rollout treats it.
 type Choice struct {
-	// Revision is the revision for the unit's new Pods. It is nil if the unit must keep a revision that is unknown.
+	// Revision is the revision for the new Pods of the group or role replica. It is nil if the group or replica must
+	// keep its revision, and that revision is unknown.
 	Revision *state.Revision
 	// Protected is true if the partition excludes the unit from the rollout. Due is true if the rollout has to replace it.
 	Protected, Due bool
 }
 
-// Decision contains the revisions that Decide chose for a pool. Of returns the result for one unit.
+// Decision contains the revisions that Decide chose for a model's groups, or for the replicas of a role. The Of method
+// returns the result for one group or replica.
 type Decision struct {
 	// BelowPercentage is true if fewer units have the current revision than a percentage partition requires.
 	BelowPercentage bool
@@ -75,8 +77,8 @@ type Decision struct {
 	protected []bool
 }
 
-// Decide chooses the revision of each group or role replica in a pool. A percentage partition prefers to protect those
-// that come first in units.
+// Decide chooses the revision of each group or role replica in a pool. If the partition is a percentage, it prefers to
+// protect the groups or role replicas that come first in the units argument.
 func Decide(p *Pool, units []Unit) Decision {
 	d := Decision{pool: p, units: units}
 	if p.IsPercentage {

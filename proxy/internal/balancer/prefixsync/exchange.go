@@ -42,8 +42,8 @@ type Notice struct {
 	// TellsEnd accompanies a Prompt, and promises a later notice with Ended. Gangway 0.4.0 sends neither TellsEnd nor
 	// Ended.
 	TellsEnd bool `json:"tellsEnd,omitempty"`
-	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. It also promises
-	// a later notice with Ended.
+	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. Like TellsEnd,
+	// it promises a later notice in which Ended is set.
 	Occupies bool `json:"occupies,omitempty"`
 	// Further is the number of sequences that the call has in addition to its first. It accompanies Prompt or Occupies.
 	Further int `json:"further,omitempty"`
@@ -147,8 +147,8 @@ func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ err
 	}
 }
 
-// clearOutbox drops the notices that a failed stream has not sent. They could announce calls that end while there is no
-// stream to announce their end.
+// clearOutbox drops the notices that a failed stream has not sent. Such a notice could announce a call that then ends
+// while no stream is open, so the call's end would never be announced.
 func (e *Exchange) clearOutbox() {
 	for {
 		select {
@@ -202,8 +202,8 @@ func (e *Exchange) messageFrom(n Notice) []byte {
 	var message bytes.Buffer
 	for lines := json.NewEncoder(&message); ; {
 		_ = lines.Encode(n) // Encoding a Notice cannot fail.
-		// Report a drop only when the outbox is empty. The waiting notices are older than the dropped notice, and could
-		// announce the call that it would have ended.
+		// Report a dropped notice only when the outbox is empty. The notices in the outbox are older, and one of them
+		// could announce the start of a call whose end was in the dropped notice.
 		if len(e.outbox) == 0 && e.hasDropped.Swap(false) {
 			_ = lines.Encode(Notice{Dropped: true})
 		}

@@ -86,8 +86,8 @@ func (all Accounts) Verified() Account {
 	return Account{}
 }
 
-// Payer returns the single account under which a request is recorded, however many policies apply: the first with a
-// client, or else the first. all must not be empty.
+// Payer returns the single account under which a request is recorded, however many policies apply. It is the first
+// account that has a client or, if none has, the first account. The list must not be empty.
 func (all Accounts) Payer() Account { return cmp.Or(all.Verified(), all[0]) }
 
 // Priority returns the lowest priority that any policy gives the client, or 0 if none sets a priority. A policy

@@ -33,8 +33,8 @@ func (all Accounts) KeepUsage() bool {
 	return slices.ContainsFunc(all, func(a Account) bool { return a.Spending != nil })
 }
 
-// PriceCacheOf reports whether the policy of any of the filters has a price for the backend cluster that depends on how
-// many tokens were cached.
+// PriceCacheOf reports whether the backend cluster's price depends on how many tokens were cached, in the policy of any
+// of the filters.
 func (all *Policies) PriceCacheOf(filters []*routing.Filter, cluster string) bool {
 	return slices.ContainsFunc(all.OfAll(filters), func(p *Policy) bool {
 		if p.Spending == nil {

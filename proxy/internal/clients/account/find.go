@@ -44,8 +44,9 @@ func (r *Refusal) Error() string { return r.Message }
 // IsAboutUser reports whether the credential is valid, and the request was rejected only for an invalid user name.
 func (r *Refusal) IsAboutUser() bool { return r.Code == codeInvalidUser }
 
-// SaysMoreThan reports whether r is more helpful to the client than other, which can be nil. Every policy except a
-// credential's own rejects it as unknown, and only its own policy can explain, for example, that it has expired.
+// SaysMoreThan reports whether r is more helpful to the client than the other Refusal, which can be nil. Only the
+// policy that a credential belongs to can explain, for example, that the credential has expired. Every other policy
+// rejects the credential as unknown.
 func (r *Refusal) SaysMoreThan(other *Refusal) bool {
 	if other == nil {
 		return r.match > knowsNothing
@@ -67,8 +68,8 @@ var (
 // client. Any other error means that a policy cannot be enforced. Find does not update any counters, so it can be
 // called for routes that the request does not take.
 func Find(ctx context.Context, policies []*Policy, sent *Credentials) (Accounts, error) {
-	// A policy without keys inherits the client from the policy above it. Using the keys of a policy below it would let
-	// a route multiply a limit.
+	// A policy without API keys inherits the client that the policy above it identified. It does not use the keys of a
+	// policy below it, because a route could then multiply a limit.
 	var who Account
 	accounts := make(Accounts, 0, len(policies))
 	for _, policy := range policies {

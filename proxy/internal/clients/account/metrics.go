@@ -65,7 +65,7 @@ func (a Account) countTokens(t usage.Tokens) {
 }
 
 // removeStaleSeries removes the series of policies and clients that no longer exist. A client's series stay while any
-// policy defines the client, because a policy also counts the clients of the policies above it.
+// policy defines the client, because a policy also counts the clients that higher-level policies define.
 func (m *Metrics) removeStaleSeries(last, current byFilter) {
 	policies, clients := map[string]bool{}, map[string]bool{}
 	for _, p := range current {

@@ -18,8 +18,8 @@ func (o Owners) Add(namespace string, keys tokenpolicy.Keys) {
 	}
 }
 
-// Foreign reports whether a key is defined by some policy, but is not defined in at least one of the given namespaces.
-// Such a key must not be forwarded to backends in those namespaces.
+// Foreign reports whether some policy defines an API key, while at least one of the given namespaces has no policy that
+// defines it. Such a key must not be forwarded to backends in those namespaces.
 func (o Owners) Foreign(hash string, namespaces []string) bool { return isForeign(o[hash], namespaces) }
 
 func isForeign(owners, namespaces []string) bool {

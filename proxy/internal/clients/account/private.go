@@ -16,8 +16,8 @@ func (p *Policy) checkAllowed(client string) error {
 	case p.AllowedClients == nil:
 		return nil
 	case client == "":
-		// The control plane also closes such a route, but the update that removes a policy's keys arrives before the
-		// updated routes.
+		// The control plane also closes such a route. This check is still needed, because the update that removes a
+		// policy's keys arrives before the updated routes.
 		return fmt.Errorf("TokenPolicy %s has allowedClients, but no policy identifies the client", p.Name)
 	case slices.Contains(p.AllowedClients, client):
 		return nil

@@ -83,8 +83,8 @@ func (p *Policy) HasIssuerOf(t *oidc.Token) bool {
 // TokenOwners maps each namespace to the verifiers of its policies that have OIDC issuers.
 type TokenOwners map[string][]*oidc.Verifier
 
-// Foreign reports whether a token is meant for some policy, but at least one of the given namespaces has no policy that
-// the token is meant for.
+// Foreign reports whether a token is foreign to at least one of the given namespaces. A token is foreign to a namespace
+// if it is meant for some policy, but not for any policy in that namespace.
 func (o TokenOwners) Foreign(t *oidc.Token, namespaces []string) bool {
 	return isForeign(o.Of(t), namespaces)
 }

@@ -18,8 +18,8 @@ import (
 const (
 	// billRetention is how long Valkey keeps an unclaimed bill. OpenAI keeps a response for the same time.
 	billRetention = 30 * 24 * time.Hour
-	// maxBackground limits the number of bills in memory, and the number of commands waiting for Valkey. A bill that
-	// does not fit remains an estimate.
+	// maxBackground limits the number of bills for background responses in memory, and the number of commands waiting
+	// for Valkey. If a bill does not fit, the response's usage remains an estimate.
 	maxBackground = 20_000
 	// catchUpTime is how long other proxy Pods may need to send their pending bills after Valkey has recovered.
 	catchUpTime = 10 * syncInterval

@@ -60,8 +60,9 @@ func (l *Ledger) correct(b *Bill, reported usage.Tokens) {
 	l.record(b, corrected, b.Usage.totals(b.Tokens))
 }
 
-// post adds tokens and their cost to figure f of the bill's usage and of all its budgets. If less is not nil, it adds
-// only the amount by which tokens exceeds less. The caller holds the lock.
+// post adds the given tokens and their cost to figure f (such as charges or refunds) of the bill's usage and of all its
+// budgets. If the less argument is not nil, post adds only the amount by which the tokens and their cost exceed those
+// of less. The caller holds the lock.
 func (l *Ledger) post(b *Bill, f figure, tokens usage.Tokens, less *usage.Tokens) {
 	amount := func(c *Charge) spending.Totals {
 		if less == nil {
@@ -86,7 +87,8 @@ func (l *Ledger) record(b *Bill, f figure, t spending.Totals) {
 	}
 }
 
-// charge adds t to a client's row on a page, and to its user's row if there is a user. The caller holds the lock.
+// charge adds t to a client's row on page p (a Valkey hash of sums), and to the user's row if the request has a user.
+// The caller holds the lock.
 func (l *Ledger) charge(p page, r row, t spending.Totals) {
 	clients, whole := l.sheet(p), row{r.Whole(), r.model}
 	l.count(clients, whole, t)

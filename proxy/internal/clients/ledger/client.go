@@ -14,7 +14,7 @@ type Client struct {
 	User string `json:"user,omitempty"`
 }
 
-// Whole returns c without its user, which stands for the client as a whole.
+// Whole returns c without its user. The result identifies the client as a whole.
 func (c Client) Whole() Client { return Client{FoundBy: c.FoundBy, Name: c.Name} }
 
 // others returns the catch-all user (spending.OtherUsers) for the client's users who are not tracked by name.
@@ -25,7 +25,7 @@ func (c Client) size() int { return len(c.Name) + len(c.User) }
 
 func (c Client) isNamedUser() bool { return c.User != "" && c.User != spending.OtherUsers }
 
-// isUnlisted reports whether the client's name comes from an OIDC token, because the policy does not list the client.
+// isUnlisted reports whether the client is not listed in the policy, and therefore takes its name from an OIDC token.
 func (c Client) isUnlisted() bool { return oidc.GroupOf(c.Name) != c.Name }
 
 // memoryLimit returns how much of the given memory may be in use before c is denied a new row. Unlisted clients and

@@ -50,27 +50,29 @@ const (
 	counterPrefix = "#"
 )
 
-// figure names the quantity that a page counts, such as charges or refunds. It is part of the page's Valkey key.
+// figure names the quantity that a page (a Valkey hash of sums) counts, such as charges or refunds. It is part of the
+// page's Valkey key.
 type figure string
 
 const (
-	// charged and refunded make up usage and budget spending, which are charged minus refunded.
+	// The charged and refunded figures make up usage and budget spending. Each total is the charged amount minus the
+	// refunded amount.
 	charged  figure = ""
 	refunded figure = "refunded:"
-	// estimated and corrected track estimates: the part of the usage that is still an estimate is estimated minus
-	// corrected.
+	// The "estimated" figure counts estimated usage, and the "corrected" figure counts the estimates that were
+	// corrected later. Their difference is the usage that is still an estimate.
 	estimated figure = "estimated:"
 	corrected figure = "corrected:"
 	// cacheWrites counts the tokens written to a prompt cache. It uses only the INPUT number.
 	cacheWrites figure = "cache-writes:"
 )
 
-// figures lists all kinds of figure (the quantities that the ledger counts). Each figure comes before the figure that
-// is subtracted from it.
+// figures lists all quantities that the ledger counts. Each figure comes before the figure that is subtracted from it,
+// for example charged before refunded.
 var figures = [...]figure{charged, refunded, estimated, corrected, cacheWrites}
 
-// addTo applies the totals from a page of this figure to a report row, by adding or subtracting them as the figure
-// requires.
+// addTo applies t, the totals that were stored for figure f, to a report row. Depending on the figure, it adds or
+// subtracts them.
 func (f figure) addTo(r *spending.Row, t spending.Totals) {
 	switch f {
 	case charged:
@@ -91,8 +93,8 @@ func backgroundKey(id string) string {
 }
 
 // field returns the hash field in which the bill is stored. A bill with a user has a separate field, which hides it
-// from proxy Pods of release 0.6.0. They would correct only the client, whose users could then add up to more than the
-// client itself.
+// from proxy Pods of release 0.6.0. Those Pods would correct only the client's usage, so the usage of its users could
+// then add up to more than the client's total.
 func (b *Bill) field() string {
 	if b.Usage.Client.User != "" || slices.ContainsFunc(b.Budgets, func(c Charge) bool { return c.Client.User != "" }) {
 		return "userBill"
@@ -104,8 +106,8 @@ func rosterKey(month time.Time) string {
 	return usersPrefix + "roster:{" + month.Format("2006-01") + "}"
 }
 
-// page identifies one Valkey hash of sums: one figure of a Gateway's usage or of a policy's budget spending, for one
-// day or month.
+// page identifies one Valkey hash of sums. The hash covers one day or month, and holds one figure, such as the charged
+// or the refunded amounts, for a Gateway's usage or for a policy's budget spending.
 type page struct {
 	figure figure
 	// owner is the Gateway for a usage page, and the policy for a budget page.
@@ -208,7 +210,8 @@ func parseTotals(text string) (spending.Totals, error) {
 	return spending.Totals{Requests: n[0], Input: n[1], Cached: n[2], Output: n[3], Cost: spending.Money{Units: n[4], Picos: n[5]}}, nil
 }
 
-// parseField calls each for every row in one field of the page's hash. It skips the fields that hold writer versions.
+// parseField parses one field of the page's Valkey hash, and calls the each function for every row in it. It skips the
+// fields that hold writer versions.
 func (p page) parseField(field, value string, each func(row, spending.Totals)) error {
 	if strings.HasPrefix(field, writerPrefix) {
 		return nil

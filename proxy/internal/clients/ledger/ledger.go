@@ -72,8 +72,8 @@ type Ledger struct {
 	// clientMemory and userMemory are the bytes used by the rows of clients and of users. maxMemory is the limit for
 	// each.
 	clientMemory, userMemory, maxMemory int
-	// since is the time from which the in-memory usage is complete. For days before namesSince, the users have been
-	// merged into spending.OtherUsers.
+	// since is the time from which the in-memory usage is complete. namesSince is the time from which it has the users'
+	// names: for earlier days, the users have been merged into spending.OtherUsers.
 	since, namesSince time.Time
 	// policies holds the rules of the TokenPolicies that record usage, by NAMESPACE/NAME.
 	policies map[string]*spending.Rules
@@ -121,7 +121,8 @@ func (l *Ledger) Spent(at time.Time, policy string, per spending.Period, c Clien
 	return l.spent(budgetPage(policy, per, at).forClient(c), c)
 }
 
-// spent returns what c has been charged on budget page p, minus refunds. The caller holds the lock.
+// spent returns what client c has been charged, minus refunds, in the budget and period that p identifies. The caller
+// holds the lock.
 func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
 	if s := l.sheets[p]; s != nil {
 		sum = s.spent[c]
@@ -132,7 +133,8 @@ func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
 	return sum
 }
 
-// sheet returns the in-memory sheet for a page, and creates it if needed. The caller holds the lock.
+// sheet returns this proxy Pod's in-memory state for the Valkey hash p, and creates it if needed. The caller holds the
+// lock.
 func (l *Ledger) sheet(p page) *sheet {
 	s := l.sheets[p]
 	if s == nil {
@@ -192,9 +194,9 @@ func (l *Ledger) remove(s *sheet) {
 	*l.memoryOf(s) -= s.size()
 }
 
-// oldestFirst returns the sheets ordered by the start of their period, with clients before users in each period. If
-// users were sent first, a request that ends in between would appear in Valkey as a request without a user until the
-// next sync. The caller holds the lock.
+// oldestFirst returns the sheets ordered by the start of their period. Within a period, per-client sheets come before
+// per-user sheets. If the per-user sheet were sent first, a request that ends between the two writes would appear in
+// Valkey without a user until the next sync. The caller holds the lock.
 func (l *Ledger) oldestFirst() []*sheet {
 	position := func(s *sheet) int64 {
 		if s.ofUsers {

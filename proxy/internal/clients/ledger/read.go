@@ -100,8 +100,8 @@ func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
 	return ctx.Err()
 }
 
-// readStoredClient reads one client's or user's rows of a page from Valkey. It reads individual fields, so its cost
-// does not depend on the usage of other clients.
+// readStoredClient reads the rows of one client or user from the Valkey hash that p identifies. It reads individual
+// fields, so its cost does not depend on the usage of other clients.
 func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error {
 	if into.figure != charged && !into.dayHasRows {
 		return nil // Nothing was charged on this day, and the other figures are only parts of what was charged.

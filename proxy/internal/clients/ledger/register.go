@@ -12,8 +12,8 @@ import (
 // This file keeps a proxy Pod's rosters (the users who are tracked by name in each month) in sync with the rosters in
 // Valkey.
 
-// registration is a user to add to the roster in Valkey. Client has the canonical name, and spelling is the form that
-// the roster should list.
+// registration is a user to add to the roster in Valkey. The embedded Client has the user's canonical name, and the
+// spelling field is the form of that name that the roster should list.
 type registration struct {
 	Client
 	spelling string
@@ -85,9 +85,11 @@ func (l *Ledger) registerAgain(s *sheet) {
 	}
 }
 
-// readRoster loads a month's named users from Valkey into a new proxy Pod, for each client whose spending.OtherUsers
-// has spent from one of the budgets. Otherwise the Pod would grant each of those other users a separate budget until
-// its first registration. It skips all other names, which can belong to other Gateways that share the Valkey server.
+// readRoster loads a month's named users from Valkey into a new proxy Pod. It does so for each client that has spending
+// under spending.OtherUsers in one of the budgets. Without the names, the Pod would grant each of those other users a
+// separate budget until its first registration.
+//
+// The users of all other clients are skipped, because they can belong to other Gateways that share the Valkey server.
 // The caller holds store.writeMu.
 func (l *Ledger) readRoster(month time.Time, budgets []*sheet) error {
 	budgets = slices.DeleteFunc(slices.Clone(budgets), func(s *sheet) bool { return !s.ofUsers })

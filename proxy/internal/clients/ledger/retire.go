@@ -83,8 +83,8 @@ func (l *Ledger) retireOld(now time.Time) error {
 	return nil
 }
 
-// retire discards the running totals of a sheet that was just flushed, both in memory and in Valkey. The sums in Valkey
-// are kept. The caller holds store.writeMu.
+// retire discards the running totals in s (this proxy Pod's totals for one Valkey hash), both in memory and in Valkey.
+// The sums in Valkey are kept. The caller has just flushed s, and holds store.writeMu.
 func (l *Ledger) retire(s *sheet, now time.Time) error {
 	if s.version == 0 {
 		return nil

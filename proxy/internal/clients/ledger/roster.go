@@ -28,13 +28,13 @@ type roster struct {
 	users map[Client]bool
 	// counts holds the number of named users of each client.
 	counts map[Client]int
-	// full marks the clients that have reached their user limit in Valkey. Their count here can be lower, because
-	// release 0.7.0 registers each spelling separately.
+	// The full field marks the clients that have reached their user limit in Valkey. Their entry in counts can be below
+	// that limit, because release 0.7.0 registers each spelling of a user's name separately.
 	full map[Client]bool
 	// unregistered holds the first spelling of each user whom Valkey has not confirmed yet.
 	unregistered map[Client]string
-	// mayBeLost lists the users whose rows Valkey has lost. They are registered again, but their rows are sent without
-	// waiting for that.
+	// mayBeLost lists the users whose rows Valkey has lost. These users are registered again, but their rows are sent
+	// without waiting for the registration.
 	mayBeLost []registration
 	memory    int
 	// isRead is true once the users that other proxy Pods registered have been read from Valkey.
@@ -55,8 +55,8 @@ func (r *roster) remove(user Client) {
 	r.memory -= nameSize + user.size()
 }
 
-// CountsAs returns the name under which a user is counted in the month that contains at: the user's canonical name, or
-// spending.OtherUsers if no more users can be tracked by name.
+// CountsAs returns the name under which a user is counted in the month of the given time. That is the user's canonical
+// name, or spending.OtherUsers if no more users can be tracked by name.
 func (l *Ledger) CountsAs(at time.Time, user Client) Client {
 	l.mu.Lock()
 	defer l.mu.Unlock()

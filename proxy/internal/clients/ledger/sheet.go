@@ -11,15 +11,15 @@ import (
 // unlisted clients (clients that are named by an OIDC token instead of a policy).
 const maxBudgetClients = 200_000
 
-// sheet is this proxy Pod's in-memory state for one page: its own running totals and, for a budget, the known sums of
-// all Pods. The Ledger's lock guards it.
+// sheet is this proxy Pod's in-memory state for one page (a Valkey hash of sums). It holds the Pod's own running totals
+// and, for a budget, the known sums of all Pods. The Ledger's lock guards it.
 type sheet struct {
 	page
 	entries map[row]*entry
 	// unsent lists the entries whose latest totals may not have reached Valkey.
 	unsent []*entry
-	// spent holds the known budget spending across all proxy Pods. It is nil for a usage page. Users appear under their
-	// canonical names, whereas entries uses the stored spellings.
+	// spent holds the known budget spending across all proxy Pods. It is nil if the sheet records usage rather than a
+	// budget. Users appear under their canonical names, whereas the entries field uses the stored spellings.
 	spent    map[Client]spending.Totals
 	variants map[Client]variants
 	claims   spending.UserClaims
@@ -30,16 +30,16 @@ type sheet struct {
 	version, confirmed int64
 	// checked is when Valkey was last seen to have the confirmed version. It is zero after a failure.
 	checked time.Time
-	// cursor is the HSCAN cursor at which reading spent from Valkey continues. isRead is true once the whole page has
-	// been read.
+	// cursor is the HSCAN cursor at which the next read of the spent field from Valkey continues. isRead is true once a
+	// scan has reached the end of the Valkey hash.
 	cursor string
 	isRead bool
 }
 
 type entry struct {
 	row
-	// total is everything that has been counted. sent is the last total that was sent, and therefore the most that
-	// Valkey can have received.
+	// The total field is everything that has been counted. The sent field is the last total that was sent, and
+	// therefore the most that Valkey can have received.
 	total, sent spending.Totals
 	isUnsent    bool
 }
@@ -99,8 +99,8 @@ func (s *sheet) raiseSpent(c Client, t spending.Totals) {
 	s.addSpent(user, c.User, t.Minus(s.spentAs(user, c.User)))
 }
 
-// learn updates a row's known budget spending with a sum from Valkey, plus what this Pod has counted since its last
-// write.
+// learn updates a row's known budget spending from stored, a sum that was read from Valkey. It adds what this Pod has
+// counted since its last write, which that sum lacks.
 func (s *sheet) learn(r row, stored spending.Totals) {
 	if !s.forBudget {
 		return

@@ -18,11 +18,12 @@ import (
 //   - The roster lists the first spelling of each user, and further spellings do not count toward spending.MaxUsers.
 
 const (
-	// maxSpellings is how many non-canonical spellings of a user get their own row in a budget. Further spellings use
-	// the canonical row, because an address with 20 letters has a million spellings.
+	// maxSpellings is how many non-canonical spellings of a user's name get their own row in a budget. Further
+	// spellings use the canonical row, because an email address with 20 letters has a million spellings in upper and
+	// lower case.
 	maxSpellings = 4
-	// spellingsLifetime is how long the spellings of user names that were read from a roster in Valkey are cached, so
-	// that clients cannot keep Valkey busy with scans.
+	// spellingsLifetime is how long the spellings of user names are cached after they were read from a roster in
+	// Valkey. The cache prevents clients from keeping Valkey busy with scans.
 	spellingsLifetime = 30 * time.Second
 )
 
@@ -84,8 +85,8 @@ func (s *sheet) addSpent(user Client, spelling string, t spending.Totals) {
 	s.variants[user] = v
 }
 
-// storedAs returns the name under which the sheet stores a request that spelled the user's name as spelling. Only
-// budget sheets keep non-canonical spellings, up to maxSpellings.
+// storedAs returns the name under which the sheet stores a request's usage, given how the request spelled the user's
+// name. Only budget sheets keep non-canonical spellings, up to maxSpellings per user.
 func (s *sheet) storedAs(user Client, spelling string) Client {
 	if !s.forBudget || !user.isNamedUser() || spelling == user.User {
 		return user
@@ -121,7 +122,8 @@ type policyMonth struct {
 	month   time.Time
 }
 
-// rosterSpellings caches the non-canonical spellings in a Valkey roster, by user.
+// rosterSpellings caches the non-canonical spellings of user names, such as Alice@Example.com, that a roster (a month's
+// list of users) in Valkey contains. They are keyed by user.
 type rosterSpellings struct {
 	byUser  map[Client][]string
 	expires time.Time

@@ -12,7 +12,7 @@ import (
 type sums struct {
 	query  spending.Query
 	claims spending.UserClaims
-	// only limits the report to one client or user. If its Name is empty, all rows count.
+	// The field named only limits the report to one client or user. If its Name is empty, all rows count.
 	only Client
 	// day and figure describe the page (the Valkey hash of sums) that is being read.
 	day        string
@@ -33,8 +33,8 @@ func newSums(q spending.Query, claims spending.UserClaims) *sums {
 	return &sums{query: q, claims: claims, only: only, positions: map[Client]map[string]int{}, models: map[string]string{}}
 }
 
-// pagesOf returns the pages of a day that the query needs. Clients are read before users, so that a request that is
-// stored in between does not appear as a request without a user.
+// pagesOf returns the pages (Valkey hashes of sums) that the query needs for one day. The clients' pages come before
+// the users' pages, so that a request that is stored between the two reads does not appear as a request without a user.
 func (s *sums) pagesOf(day time.Time) (pages []page) {
 	for _, f := range figures {
 		p := usagePage(s.query.Gateway, day).withFigure(f).forClient(s.only)

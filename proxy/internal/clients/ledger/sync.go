@@ -68,8 +68,8 @@ func (l *Ledger) budgetSheets(now time.Time) (sheets []*sheet) {
 	return sheets
 }
 
-// budgetsOn returns the policy's budgets that apply to a page: user budgets for a users' page, and client budgets
-// otherwise.
+// budgetsOn returns the policy's budgets that apply to the sums in the Valkey hash p. These are the user budgets if p
+// holds the sums of users, and the client budgets otherwise.
 func budgetsOn(p page, rules *spending.Rules) spending.Budgets {
 	if p.ofUsers {
 		return rules.UserBudgets
@@ -241,8 +241,8 @@ func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Durati
 	return r.result, nil
 }
 
-// restartTotals starts new running totals for a sheet, which keep only the amounts that were never sent, and updates
-// the memory counter. The caller holds the lock.
+// restartTotals starts new running totals for a sheet, and updates the memory counter. The new totals keep only the
+// amounts that were never sent. The caller holds the lock.
 func (l *Ledger) restartTotals(s *sheet) {
 	*l.memoryOf(s) -= s.size()
 	s.restartTotals()
@@ -263,8 +263,8 @@ func (l *Ledger) readBudgets(now time.Time) error {
 	return l.readRoster(spending.Month.Start(now), sheets)
 }
 
-// readSpent reads a budget page's sums from Valkey: the whole page on the first call, and the next portion on each
-// later call. The caller holds store.writeMu.
+// readSpent reads a budget's sums for one period from their Valkey hash. The first call reads the whole hash, and each
+// later call reads the next portion. The caller holds store.writeMu.
 func (l *Ledger) readSpent(s *sheet) error {
 	for {
 		fields, next, err := l.store.scan(s.key(), s.cursor, clientsPerSync)

@@ -61,7 +61,8 @@ type valkeyStore struct {
 type batch struct {
 	writer            string
 	expected, version int64
-	// keepSums is how long Valkey keeps the page, and keepTotals is how long it keeps the writer's totals.
+	// keepSums is how long Valkey keeps the hash with the sums. keepTotals is how long it keeps the totals of the proxy
+	// Pod that writes this batch.
 	keepSums, keepTotals time.Duration
 	// rows holds three script arguments for each row: its field, its model and its totals.
 	rows []any
@@ -130,8 +131,8 @@ func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 	return b, nil
 }
 
-// register adds users to a roster in Valkey. For each user, it reports whether the client is still below maxUsers
-// afterward. If so, the user is in the roster.
+// register adds users to a roster (a list of known users) in Valkey. For each user, it reports whether that user's
+// client still has fewer than maxUsers users afterward. If so, the user is in the roster.
 func (s *valkeyStore) register(key string, users []registration, maxUsers int, keep time.Duration) (hasCapacity []bool, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		args := []any{key, maxUsers, int64(keep.Seconds())}
@@ -170,7 +171,7 @@ func (s *valkeyStore) scan(key, cursor string, count int) (fields []string, next
 	return fields, next, err
 }
 
-// field returns the value of one field of a page, or "".
+// field returns the value of one field of the Valkey hash at key, or "" if the field does not exist.
 func (s *valkeyStore) field(key, name string) (value string, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
 		value, err = redis.String(redis.DoContext(conn, ctx, "HGET", key, name))

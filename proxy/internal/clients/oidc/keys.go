@@ -15,7 +15,7 @@ const (
 	// maxWait is how long a request waits for an unknown signing key to arrive.
 	maxWait = 5 * time.Second
 	// minFetchTime is the expected time for the control plane to fetch keys and deliver the new configuration. A
-	// request that would have less time left at the next refresh is rejected immediately.
+	// request is rejected immediately if less than this time would remain of its wait when the next key refresh begins.
 	minFetchTime = 500 * time.Millisecond
 	// minRefreshInterval is the minimum time between two key refresh requests for an issuer, even if the control plane
 	// suggests a shorter one.

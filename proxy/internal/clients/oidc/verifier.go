@@ -81,7 +81,7 @@ func (s *Shared) NewVerifier(issuers []tokenpolicy.Issuer) *Verifier {
 // Request is the state that all Verifiers share for one request. On a host with many models, a request can be checked
 // by many Verifiers. The zero value is ready for a new request.
 type Request struct {
-	// deadline is when the request stops waiting for unknown keys.
+	// deadline is when the request stops waiting for signing keys that are not known yet.
 	deadline time.Time
 	// tokens holds the request's tokens that have already been parsed, by their hash.
 	tokens map[string]*sentToken
@@ -141,9 +141,9 @@ func (v *Verifier) Verify(ctx context.Context, text, hash string, r *Request) (U
 		t.rejections[i.KeySetID] = err
 		return User{}, err
 	}
-	// Only tokens that an issuer has signed are cached, so unauthenticated callers cannot fill the cache. A token whose
-	// key had to be awaited is not cached: that key belongs to a later Verifier, and only that Verifier is replaced
-	// when the key is removed.
+	// Only tokens that an issuer has signed are cached, so unauthenticated callers cannot fill the cache. A token is
+	// not cached if Verify had to wait for its signing key. That key belongs to a later Verifier, and only that
+	// Verifier is replaced when the key is removed.
 	user, err := i.userOf(t.Token)
 	if isOwnKey {
 		v.shared.cache.put(name, entry{user, err, t.registered.Expiry.Time().Add(clockSkew)})
@@ -178,8 +178,8 @@ func (v *Verifier) issuerOf(t *Token) (*issuer, error) {
 	return nil, ErrIssuer
 }
 
-// checkAudience returns an error unless the token names one of the issuer's configured audiences. It reads only one
-// claim, so if an AudienceClaim is set, a matching aud is ignored.
+// checkAudience returns an error unless the token names one of the issuer's configured audiences. It reads only one of
+// the token's claims. If an AudienceClaim is set, the standard "aud" claim is therefore ignored, even if it matches.
 func (i *issuer) checkAudience(t *Token) error {
 	claim, audiences := "aud", t.registered.Audience
 	if i.HasOwnAudienceClaim() {

@@ -11,8 +11,8 @@ import (
 // backlog holds the changes to a counter that Valkey has missed during an outage. Without it, the estimates of requests
 // that ended during the outage would stay in Valkey, and lock their client out.
 type backlog struct {
-	// sending is locked while the backlog is sent to Valkey. New changes wait for it, so that a correction cannot
-	// overtake its own estimate.
+	// sending is locked while the backlog is sent to Valkey. New changes wait for this lock, so that a correction
+	// cannot reach Valkey before the estimate that it corrects.
 	sending sync.Mutex
 
 	// The Limiter's lock guards the following fields.
@@ -33,8 +33,8 @@ func (b *buckets) add(other buckets, factor float64) {
 	}
 }
 
-// addToBacklog records a change that was applied only locally. d is the change's command if that was sent but got no
-// reply, and nil otherwise. The caller holds the lock.
+// addToBacklog records a change that was applied only locally. If the change's command was sent but got no reply, d is
+// that command. Otherwise d is nil. The caller holds the lock.
 func (l *Limiter) addToBacklog(c *counter, limits Limits, made buckets, d *noResponseError) {
 	b := &c.backlog
 	b.owed.add(made, 1)
@@ -78,9 +78,9 @@ func (l *Limiter) catchUp(k Key) bool {
 	}
 }
 
-// nextStep returns the counter's first unconfirmed command, or else removes and returns the sum of its missed changes.
-// It omits what has drained since: after an hour without Valkey, a client must not pay for that hour out of its
-// per-minute limit.
+// nextStep returns the counter's first unconfirmed command. If there is none, it takes the sum of the changes that
+// Valkey has missed out of the backlog, and returns that sum. The sum omits usage that has since drained from the
+// counter's buckets: after an hour without Valkey, a client must not pay for that hour out of its per-minute limit.
 func (l *Limiter) nextStep(c *counter) (d *noResponseError, owed buckets, limits Limits) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -57,7 +57,8 @@ type buckets [limitCount]bucket
 // change is an update to a counter's buckets. It is applied either to all of them or to none.
 type change struct {
 	add buckets
-	// needs marks the buckets that must have capacity for one more request or token, or the change is not applied.
+	// The needs field marks the buckets that must have capacity for one more request or token. If one of them does not,
+	// the change is not applied.
 	needs [limitCount]bool
 }
 
@@ -118,13 +119,13 @@ type Decision struct {
 	RetryAfter time.Duration
 	// UsedUp is true if Limit would have no capacity even without the reservations of open requests.
 	UsedUp bool
-	// Earliest is the time until none of the exceeded limits is used up any longer. It ignores the reservations of open
-	// requests.
+	// Earliest is how long it takes until all exceeded limits have capacity again, if the reservations of open requests
+	// are ignored.
 	Earliest time.Duration
 }
 
-// retryWhileOpen is the longest that a client is told to wait because of the estimates of open requests. These
-// estimates are usually too high, and clients sleep for as long as they are told.
+// retryWhileOpen is the longest that a client is told to wait because of the tokens that are estimated for open
+// requests. These estimates are usually too high, and clients sleep for as long as they are told.
 const retryWhileOpen = 5 * time.Second
 
 // decision checks a request against the buckets. added is true if the request has already been added to them, which

@@ -23,7 +23,7 @@ const confirmations = 5
 type diagnosis struct {
 	mu             sync.Mutex
 	reported, last valkeyerror.Reason
-	// repeats counts how many consecutive probes have had the result in the field last.
+	// repeats counts how many consecutive Valkey probes have had the result that is stored in the last field.
 	repeats int
 }
 

@@ -79,8 +79,8 @@ func hostOf(address string) string {
 }
 
 // clientCertificate returns the client certificate for a TLS handshake. If there is none that the server would accept,
-// it returns an empty certificate, because client authentication may be optional. The Secret can be the server's own,
-// whose certificate is not valid for clients.
+// it returns an empty certificate, because client authentication may be optional. For example, the Secret can be the
+// one that the server itself uses, with a certificate that is not valid for client authentication.
 func (d dialer) clientCertificate(request *tls.CertificateRequestInfo) (*tls.Certificate, error) {
 	chain, chainErr := d.credential("tls.crt")
 	key, keyErr := d.credential("tls.key")

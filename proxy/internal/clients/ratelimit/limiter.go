@@ -38,10 +38,11 @@ func PartOf(text string) string {
 }
 
 const (
-	// maxCounters is the number of counters at which new parts share their owner's counter instead of getting their
-	// own. A counter is never dropped before it has drained, so inventing parts cannot reset a limit.
+	// maxCounters is the number of counters at which a key with a new Part (for example a user) shares its owner's
+	// counter instead of getting its own. A counter is never dropped before it has drained, so a client cannot reset a
+	// limit by inventing new Parts.
 	maxCounters = 100_000
-	// maxParts limits the counters of one owner, so that it cannot use up maxCounters.
+	// maxParts limits the number of counters with the same Key.Owner, so that one owner cannot use up maxCounters.
 	maxParts      = maxCounters / 5
 	sweepInterval = 10 * time.Second
 )
@@ -121,8 +122,9 @@ func (r Request) takes(i Limit) bool {
 	return r.Tokens > 0 && r.Step != Arrival
 }
 
-// isStoppedBy reports whether the request must be rejected when limit i has no capacity. That is the case if this step
-// adds to the limit, or if the limit is used up and the request will need tokens later.
+// isStoppedBy reports whether the request must be rejected when limit i has no capacity. That is the case if the
+// request's current Step adds to that limit's bucket. It is also the case if i is a token limit that is used up, and
+// the request will need tokens later.
 func (r Request) isStoppedBy(i Limit, usedUp bool) bool {
 	willNeedTokens := i != RequestsPerMinute && r.Tokens > 0
 	return r.takes(i) || willNeedTokens && usedUp
@@ -163,8 +165,9 @@ func (l *Limiter) newReservation(r Request) *Reservation {
 	return &Reservation{limiter: l, key: r.Key, limits: r.Limits}
 }
 
-// bounded returns the key to use for k, and creates the counter for a key with a Part if needed. If there are too many
-// counters, it returns the key of the owner's shared counter instead.
+// bounded limits the number of counters, and returns the key to use for k. If k has a Part, bounded creates its counter
+// if needed. If there are too many counters to create another, it returns the key of the owner's shared counter
+// instead.
 func (l *Limiter) bounded(k Key) Key {
 	if k.Part == "" {
 		return k

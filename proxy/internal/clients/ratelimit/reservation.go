@@ -51,7 +51,8 @@ func (r *Reservation) Cancel() {
 }
 
 // setEstimate records a new token estimate, and returns the change to apply to the counter. A crashed process never
-// releases its estimates, so the estimate is capped at the amount that blocks an empty bucket for one period.
+// releases its estimates, so an estimate is capped at the bucket's capacity plus one period's tokens. That amount
+// blocks a previously empty bucket for one period.
 func (r *Reservation) setEstimate(tokens int64) (c change) {
 	for i := TokensPerMinute; i < limitCount; i++ {
 		if rate := float64(r.limits.Rates[i]); rate > 0 {

@@ -39,8 +39,9 @@ type ValkeyStore struct {
 	log    logr.Logger
 	// shards holds the connections. It is nil while Valkey is down.
 	shards atomic.Pointer[shards]
-	// probedSlot is the hash slot that probes use: the slot of the command that began the last outage. If probes went
-	// to a healthy shard, each successful probe would make requests wait for the broken shard again.
+	// probedSlot is the hash slot that Valkey health probes use. It is the slot of the command that began the last
+	// outage. If probes went to a healthy shard, each successful probe would make requests wait for the broken shard
+	// again.
 	probedSlot atomic.Uint32
 	diagnosis  diagnosis
 	writers    writers

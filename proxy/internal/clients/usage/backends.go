@@ -19,7 +19,7 @@ const optionSupportTTL = 10 * time.Minute
 // option does not break their requests. The zero value is ready for use.
 type Backends struct {
 	mu sync.RWMutex
-	// known records when each acceptance or rejection was observed.
+	// known records when a backend or a server was observed to accept or reject the usage option.
 	known map[optionSupport]time.Time
 }
 

@@ -21,8 +21,9 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 		t.Cached = e.prefix.cached(t, reports)
 		return t, true
 	}
-	// An unfinished stream has current counts only if the server sends a running usage, and the only sign of that is
-	// counts alongside text. A running usage covers a single choice, and can lack the cached tokens.
+	// An unfinished stream has up-to-date token counts only if the server reports a running total of its usage while it
+	// generates. The only sign of that is counts that arrive alongside text. Such a running total covers a single
+	// choice, and can lack the cached tokens.
 	isUpToDate := r.Final || r.Complete || r.Events > 0 && r.hasCached && e.choices == 1
 	return t, t != r.Tokens || !r.IsReported() || !isUpToDate
 }

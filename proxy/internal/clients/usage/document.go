@@ -88,7 +88,7 @@ func (d *document) scan(p []byte, r *report) {
 }
 
 // open enters a JSON object or array, and reports whether it is an object whose fields are read for token counts. head
-// is the part of the current field that is not yet in d.start.
+// holds the bytes of the current JSON field that are not yet in d.start.
 func (d *document) open(bracket byte, head []byte, r *report) bool {
 	isList := bracket == '['
 	switch {

@@ -87,9 +87,9 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	return usage && !choices
 }
 
-// readRunning is a fast path of read for streams with a running usage. It handles the typical event, in which only the
-// text and the output count are new, and returns the byte range of the event's usage field. For any other event, it
-// counts nothing and end is 0.
+// readRunning is a fast path of the read method, for streams that report a running usage. It handles the typical event,
+// in which only the text and the output count are new, and returns the byte range of the event's usage field. For any
+// other event, it counts nothing and end is 0.
 func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
 	if size, _ := s.text(e); size == 0 || !r.hasInput || s.finishesChoice(e) {
 		return 0, 0
@@ -103,8 +103,8 @@ func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
 	return s.offset + start, s.offset + end
 }
 
-// sumOverChoices returns the output tokens of the whole stream. output is the running count in the event, which covers
-// only that event's choice.
+// sumOverChoices returns the number of output tokens in the whole stream. The output argument is the running count in
+// the event, which covers only that event's choice.
 func (s *events) sumOverChoices(e sse.Event, output int64) (sum int64) {
 	if s.outputs == nil {
 		return output

@@ -66,8 +66,8 @@ type meter struct {
 	splitter sse.Splitter
 	events   events
 
-	// hidden is the usage to remove from the stream. Unless it is HideNothing, the client reads the filtered events
-	// from out, and gets err after them.
+	// The hidden field says which usage to remove from the stream. Unless it is HideNothing, the client reads the
+	// filtered events from the out buffer, and gets err after them.
 	hidden Hidden
 	out    *bytes.Buffer
 	err    error
@@ -82,7 +82,7 @@ type meter struct {
 
 // Options configures what Meter does besides counting tokens.
 type Options struct {
-	// Hidden is the usage to remove from a stream, and Choices is the number of choices in that stream.
+	// Hidden selects the usage data to remove from a stream, and Choices is the number of choices in that stream.
 	Hidden  Hidden
 	Choices int64
 	// Stored makes Meter fill in Result.Stored.
@@ -207,8 +207,8 @@ func (m *meter) event(e sse.Event) {
 	if finishes {
 		m.unfinished--
 	}
-	// Buffer each finish event of a chat, but only the last one of a text completion. With a list of prompts, the event
-	// that follows any other choice can take a long time.
+	// Buffer each finish event of a chat, but only the last finish event of a text completion. With a list of prompts,
+	// the next event can take a long time to arrive after an earlier choice has finished.
 	if finishes && (m.unfinished <= 0 || bytes.Contains(e, []byte(`"delta":`))) {
 		m.finish = bytes.Clone(e)
 	} else {

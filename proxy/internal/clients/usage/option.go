@@ -70,7 +70,7 @@ type Hidden uint8
 const (
 	// HideFinal hides the usage event at the end of the stream.
 	HideFinal Hidden = 1 << iota
-	// HideRunning hides the running usage in each event.
+	// HideRunning hides the token usage so far that each event reports.
 	HideRunning
 	// hideUnlocked hides the running usage that the proxy's option enables as a side effect. It applies if the client
 	// asked only for the running usage, which vLLM sends only if the final usage is requested too.
@@ -80,8 +80,8 @@ const (
 	HideNothing Hidden = 0
 )
 
-// fromChoice returns an event as the client should see it, with the running usage removed if that is hidden. The event
-// must not be the final usage event.
+// fromChoice returns an event as the client should see it. It removes the running token usage if h hides that usage.
+// The event must not be the final usage event.
 func (h Hidden) fromChoice(e sse.Event) sse.Event {
 	if h&(HideRunning|hideUnlocked) == 0 || !hasCounts(e) {
 		return e
@@ -96,10 +96,12 @@ func (h Hidden) fromChoice(e sse.Event) sse.Event {
 	return without(event, "usage")
 }
 
-// withoutUsage returns what the client gets instead of the final usage event that AskForUsage caused (added) and the
-// finish event before it, which can be nil. Without the option, there would be no added event: llama.cpp would put its
-// timings in the finish event, and vLLM its fingerprint. So the fields that the finish event lacks are moved back
-// there. vLLM's metrics are dropped, because vLLM sends them only as a result of the option.
+// withoutUsage returns the event that the client gets instead of two events at the end of a stream. The added argument
+// is the final usage event that AskForUsage caused. The finish argument is the finish event before it, and can be nil.
+//
+// Without the usage option, there would be no added event: llama.cpp would put its timings in the finish event, and
+// vLLM its fingerprint. So the fields that the finish event lacks are moved back there. vLLM's metrics are dropped,
+// because vLLM sends them only as a result of the option.
 //
 // The moved fields are not sent with a made-up choice, because OpenAI's Go SDK takes the finish reason from the last
 // choice, and other clients act on every choice that has a reason.

@@ -37,9 +37,9 @@ func sharedPrefixOf(list gjson.Result) (s sharedPrefix) {
 	return s
 }
 
-// cached estimates the cached tokens of the whole prompt list. It assumes that as much of the common prefix was cached
-// for every prompt as for the prompt that the server reported on. reported is the sum of the server's reports, and
-// reports is their number: one for each part of the list.
+// cached estimates the cached tokens of the whole prompt list. It assumes that every prompt found as much of the common
+// prefix in the cache as the prompt that the server reported on. The server sends one usage report for each part of the
+// list. The reported argument is the sum of these reports, and the reports argument is their number.
 func (s sharedPrefix) cached(reported Tokens, reports int64) int64 {
 	ofPrefix := reported.Input * s.common / max(1, s.total)
 	return max(reported.Cached, s.prompts*min(reported.Cached/reports, ofPrefix))

@@ -101,7 +101,7 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 }
 
 // promptSize returns the size in bytes of one prompt in a batch. The prompt can be a string, an array, or an object
-// with media, each of which counts as mediaSize.
+// with media. Each media item counts as mediaSize bytes.
 func promptSize(p *payload.Request, batch payload.Field, prompt gjson.Result) int64 {
 	if prompt.Type == gjson.String {
 		return int64(len(prompt.Str))
@@ -110,9 +110,10 @@ func promptSize(p *payload.Request, batch payload.Field, prompt gjson.Result) in
 	return int64(p.WeightedSizeOf(payload.Span{Start: start, End: start + len(prompt.Raw)}, mediaSize))
 }
 
-// Likely returns the number of tokens to reserve for the request. output is the reservation for each choice, unless the
-// request sets a lower limit. A higher limit is ignored, because agents allow far longer responses than they get and
-// would lock themselves out. For a background request, backgroundOutput replaces output.
+// Likely returns the number of tokens to reserve for the request. The output argument is the number of output tokens to
+// reserve for each choice, unless the request sets a lower limit. A higher limit is ignored, because agents allow far
+// longer responses than they get and would lock themselves out. For a background request, backgroundOutput replaces
+// that argument.
 func (e Estimate) Likely(output int64) int64 {
 	if e.background {
 		output = e.backgroundOutput()
@@ -122,7 +123,8 @@ func (e Estimate) Likely(output int64) int64 {
 	return e.Prompt() + e.choices*output
 }
 
-// Prompt returns the estimated input tokens, including the chat template. They are part of the result of Likely.
+// Prompt returns the estimated input tokens, including the chat template. The total that the Likely method returns
+// includes these tokens.
 func (e Estimate) Prompt() int64 { return e.input() + templateTokens }
 
 func (e Estimate) input() int64 { return (e.text + bytesPerToken - 1) / bytesPerToken }

@@ -22,8 +22,8 @@ func (t *texts) grow(size int64) {
 	}
 }
 
-// tokensAfterFirst estimates the tokens of the other texts from the token count of the first text. The client controls
-// the first text, so a token is assumed to be at most one byte longer than usual.
+// tokensAfterFirst estimates the token count of the other texts from the number of bytes per token in the first text.
+// The client controls the first text, so that number is capped at one byte more than the usual bytesPerToken.
 func (t texts) tokensAfterFirst(ofFirst int64) int64 {
 	perToken := float64(bytesPerToken)
 	if t.first >= minSample && ofFirst > 0 {

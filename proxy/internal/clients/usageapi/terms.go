@@ -31,7 +31,8 @@ type Budget struct {
 }
 
 // Limits are the client's rate and concurrency limits under one policy. The remaining amounts are omitted, because they
-// change by the second. The headers of each model response report them.
+// change by the second. The headers of model responses report what remains of the tightest request and token rate
+// limits.
 type Limits struct {
 	Coverage
 	tokenpolicy.Rates
@@ -69,8 +70,8 @@ func termsOf(routes []Access) (all []terms) {
 	return all
 }
 
-// coverage returns the account's Coverage. It is shared if the policy runs before any API key has identified the
-// client, because that policy counts all clients together.
+// coverage returns the account's Coverage. Its Shared field is true if the policy runs before any API key has
+// identified the client, because that policy counts all clients together.
 func (t terms) coverage() Coverage {
 	return Coverage{Models: slices.Sorted(maps.Keys(t.models)), Shared: t.Client == ""}
 }

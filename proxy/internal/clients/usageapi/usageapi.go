@@ -49,7 +49,7 @@ type User struct {
 // Usage is a client's or a user's usage across the whole Gateway in the current month.
 type Usage struct {
 	Month string `json:"month"`
-	// Row holds the totals over all Models.
+	// Row holds the totals over all rows in the Models field.
 	spending.Row
 	Models []spending.Row `json:"models"`
 	// Stored and Since have the same meaning as in spending.Report. Stored is true if the numbers come from Valkey.
@@ -133,8 +133,8 @@ func (r *Reader) problemsOf(u *Usage) []string {
 	return nil
 }
 
-// usage returns the combined usage of payers in the current month. It returns nil if the ledger cannot be read, in
-// which case the ledger has logged the reason.
+// usage returns the combined usage of the given clients (the payers argument) in the current month. It returns nil if
+// the ledger cannot be read, in which case the ledger has logged the reason.
 func (r *Reader) usage(ctx context.Context, now time.Time, gateway string, payers []ledger.Client) *Usage {
 	var reports []spending.Report
 	for _, payer := range payers {

@@ -160,7 +160,8 @@ func (h *handOver) release() {
 func (h *handOver) decode(call *responsewatch.Call) (*http.Response, error) {
 	client := h.request.Context()
 	ctx, cancel := detach(client)
-	// over is closed once an abort can no longer do harm. Until then, the decode server can still reject the request.
+	// The over channel is closed once an abort can no longer do harm. Until then, the decode server can still reject
+	// the request.
 	over := make(chan struct{})
 	closeOver := sync.OnceFunc(func() { close(over) })
 	wasRead := func() { closeOver(); h.done() }
@@ -240,9 +241,10 @@ func failureOf(call *responsewatch.Call, r *http.Response, err error) (*http.Res
 func noResponse() *inference.Failure { return &inference.Failure{Status: http.StatusBadGateway} }
 
 // isRejection reports whether a working decode server rejected the request without running it. The proxy then releases
-// the prefill server's blocks. Since 0.21, vLLM frees the blocks itself if its handler rejects a request, but not if
-// the earlier validation or the later engine client does, and the response does not show which step it was. A second
-// release only makes the prefill server log an error.
+// the prefill server's KV cache blocks. Since 0.21, vLLM frees the blocks itself if its handler rejects a request. It
+// does not free them if the rejection comes from the validation before the handler, or from the engine client after it.
+// The response does not show which step rejected the request, but a second release only makes the prefill server log an
+// error.
 //
 // Other failures are only counted as stranded transfers. The request may have crashed the decode server, and the
 // release call would crash the next server.
@@ -260,7 +262,7 @@ func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, 
 		servers.GiveUp(client, balancing.Decode)
 		grace := nonStreamGrace - time.Since(start)
 		switch {
-		case tracked.IsPartOfFailedList(): // The request is one part of a prompt list that has already failed. It may be about to crash this engine too, which is worse than stranded blocks.
+		case tracked.IsPartOfFailedList(): // The request is one part of a prompt list that has already failed. It may be about to crash this engine too, so cancel it immediately. A crash is worse than KV cache blocks that are stranded on the prefill server.
 			grace = 0
 		case streams:
 			grace = streamGrace
@@ -274,7 +276,7 @@ func (h *handOver) cancelLate(client context.Context, call *responsewatch.Call, 
 }
 
 // closeLate wraps a stream so that Close first reads up to the first token, which shows that the KV cache transfer is
-// done. If the stream ends without a token, noToken is called and must close over.
+// done. If the stream ends without a token, noToken is called and must close the over channel.
 func closeLate(stream io.ReadCloser, over <-chan struct{}, cancel context.CancelCauseFunc, noToken func(error)) io.ReadCloser {
 	return &closer{stream, func() error {
 		if !isClosed(over) {

@@ -41,8 +41,8 @@ func (sgLang) plan(x *Request) (Outcome, error) {
 	case o.Prompt == nil:
 		return Unsuited, nil
 	case o.HasChoices(p):
-		// SGLang uses the first bootstrap_room for all choices, whichever IDs it gets. Version 1.0 rejects these
-		// requests itself. In older versions, they hang or crash both schedulers.
+		// SGLang uses the first bootstrap_room ID for all choices of a request, whichever IDs it is given. SGLang 1.0
+		// rejects requests with several choices itself. In older versions, such requests hang or crash both schedulers.
 		return "", reject("unsupported_value", "n is greater than 1, but this model returns only one completion per prompt; send a separate request for each completion")
 	case prompts > maxBootstrapRooms:
 		return "", reject("too_many_prompts", fmt.Sprintf(

@@ -48,10 +48,11 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 func promptsCanDiffer(o *inference.Operation, p *payload.Request) bool {
 	// How much of the prompt is truncated can depend on the output token limit, which differs between the two calls.
 	truncates := p.Has(payload.TruncatePromptTokens) || p.Text(payload.Truncation) == "auto"
-	// A chat template from the client can use the current time and random numbers.
+	// A chat template from the client can use the current time and random numbers, so the two calls can get different
+	// prompts.
 	hasTemplate := p.Has(payload.ChatTemplate) || payload.Inner(gjson.ParseBytes(p.Raw(payload.ChatTemplateKwargs)), "chat_template").Exists()
-	// Only the decode server has the stored earlier responses. And after it calls one of its built-in tools, it reuses
-	// the transfer parameters for a longer prompt.
+	// Only the decode server has the stored earlier responses that a request can refer to. In addition, after the
+	// decode server has called one of its built-in tools, it reuses the KV transfer parameters for a longer prompt.
 	return truncates || hasTemplate || p.ReferencesMedia || o.Stores && inference.EffectsOf(p) != inference.NoEffects
 }
 

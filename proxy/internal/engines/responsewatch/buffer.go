@@ -15,7 +15,8 @@ import (
 
 // bufferUntilOutput delays the response headers until the stream has begun, and turns a server failure before that into
 // an error response. It waits for at most maxHeaderDelay, unless the client gets keep-alives or a first-token timeout
-// is set. That timeout applies instead, because a fallback can take over only while the headers are delayed.
+// is set. A first-token timeout replaces maxHeaderDelay, because a fallback can take over only while the headers are
+// delayed.
 func (a *Response) bufferUntilOutput(r *http.Response) (*http.Response, error) {
 	c := a.call
 	paused := c.HeaderTimer != nil && c.HeaderTimer.Stop()

@@ -51,8 +51,8 @@ type Call struct {
 	// HasAddedOption is true if the proxy has added a usage option to stream_options, and will resend the request
 	// without it if the server rejects it.
 	HasAddedOption bool
-	// Corrected is true if the request is being resent in a corrected form. It goes back to the last server, which
-	// rejected only the request's form.
+	// Corrected is true if the request is being resent in a corrected form. The request goes back to the last server,
+	// because that server rejected only the earlier form.
 	Corrected bool
 	// HeaderTimer, if set, enforces HeaderTimeout, the time limit for response headers. It is stopped while the proxy
 	// itself delays the headers.

@@ -28,8 +28,8 @@ func (a *Response) FailIfCut(hasCrashed func() bool) {
 	}
 }
 
-// mayShowCut reports whether events may end a truncated response without an explicit abort. In Anthropic's API, vLLM
-// shows an abort only as a missing stop reason.
+// mayShowCut reports whether the given events may be the end of a truncated response that has no explicit abort. In
+// Anthropic's API, vLLM shows an abort only as a missing stop reason.
 func (a *Response) mayShowCut(events []byte) bool {
 	return a.hasCrashed != nil && a.call.LacksStopReason(events)
 }

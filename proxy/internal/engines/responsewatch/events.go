@@ -38,14 +38,15 @@ func (a *Response) inspect(p []byte, last bool) {
 }
 
 // inspectOnBorrowedStack runs inspect on another goroutine's stack. It is used for a stream's first events, if they
-// arrive after the headers were released. Unlike later tokens, these events are parsed, which would double the stack of
-// the stream's goroutine.
+// arrive after the response headers were passed on. Unlike later tokens, these events are parsed, and parsing them on
+// the stream's goroutine would double the size of its stack.
 func (a *Response) inspectOnBorrowedStack(p []byte, last bool) {
 	smallstack.Borrow(func() { a.inspect(p, last) })
 }
 
-// start checks whether the first bytes of a stream are really server-sent events, and reports whether they are a bare
-// JSON error instead. Custom servers sometimes label such an error, plain text or JSON lines as an event stream.
+// start checks whether the first bytes of a stream are really server-sent events. It returns true if they are a bare
+// JSON error instead. Custom servers sometimes use the content type of an event stream for such an error, for plain
+// text or for JSON lines.
 func (a *Response) start(p []byte) (failed bool) {
 	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
 	a.started = len(p) > 0
@@ -96,8 +97,8 @@ func (a *Response) event(e sse.Event) inference.EventKind {
 
 // mayBeClientError reports whether a failure that is labeled as a server error may be caused by a bad request. SGLang
 // ends a /v1/responses stream with the code server_error whatever the reason, and turning that into status 500 would
-// make clients retry. The result is false if there is a fallback, so that this uncertainty does not keep the request
-// from a backend that can serve it.
+// make clients retry. The result is false if the request has a fallback, so that a possible client error does not keep
+// the request from a backend that can serve it.
 func (a *Response) mayBeClientError(f *inference.Failure) bool {
 	return !a.call.HasFallback && a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
 }

@@ -82,8 +82,8 @@ type Response struct {
 	// awaitsFirstEvent is true while the stream has had no event other than keep-alives, so that ending now would be a
 	// failure.
 	awaitsFirstEvent bool
-	// started is true once the stream's first bytes have arrived, opened after the first event other than a keep-alive,
-	// and output after the first token.
+	// These fields track a stream's progress. The started field is true once the first bytes have arrived. The opened
+	// field is true after the first event other than a keep-alive. The output field is true after the first token.
 	started, opened, output bool
 	// aborted is true if the engine has aborted the response. finder detects an abort in a non-streaming response.
 	aborted bool

@@ -66,8 +66,8 @@ func (s ResultWithStatus) isUnreachedByProxy() bool {
 	return s.Result == Unavailable && (s.Status == http.StatusBadGateway || s.Status == http.StatusServiceUnavailable)
 }
 
-// threshold is the number of consecutive checks that must fail before a failure is reported. The first late check only
-// takes a baseline reading of the engine's counters.
+// threshold is the number of consecutive checks that must fail before a failure is reported. The first check that times
+// out only takes a baseline reading of the engine's counters.
 const threshold = 2
 
 // Server gives a Check access to the server under test. It must be safe for concurrent use.
@@ -172,15 +172,15 @@ func (c *Check) countersAreUnchanged(ctx context.Context) bool {
 	return before != "" && before == c.counters
 }
 
-// request is one in-flight request for a token.
+// request is an in-flight request that asks the engine to generate a token.
 type request struct {
 	sent   time.Time
 	cancel context.CancelFunc
 	result chan ResultWithStatus
 }
 
-// ask requests a token, and waits up to the timeout for this request or the oldest open request to finish. If the
-// timeout expires, late is true and c.oldest is not nil.
+// ask asks the server to generate a token, and waits up to the timeout for this request or the oldest open request to
+// finish. If the timeout expires, the late result is true and c.oldest is not nil.
 func (c *Check) ask(ctx context.Context) (v ResultWithStatus, late bool) {
 	ctx, cancel := context.WithCancel(ctx)
 	r := &request{time.Now(), cancel, make(chan ResultWithStatus, 1)}

@@ -58,8 +58,8 @@ func (c *Check) Examine(ctx context.Context) Activity {
 	return Frozen
 }
 
-// readAnyProgress is like readProgress, but also reads the counters of an SGLang engine without data-parallel ranks,
-// which Next does not need.
+// readAnyProgress is like readProgress, but also reads the counters of an SGLang engine without data-parallel ranks.
+// The Next method does not need those counters.
 func (c *Check) readAnyProgress(ctx context.Context) progress {
 	ctx, cancel := context.WithTimeout(ctx, c.Settings.Timeout)
 	defer cancel()

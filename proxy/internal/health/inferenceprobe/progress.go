@@ -13,7 +13,7 @@ import (
 )
 
 // counter matches the metrics that change only when the engine runs a step. It includes KV cache usage, because vLLM
-// counts a prompt's tokens only at the end, but allocates memory for each chunk.
+// counts a prompt's tokens only after the whole prompt is processed, but allocates memory for each chunk of the prompt.
 var counter = regexp.MustCompile(`^(vllm:(generation_tokens_total|prompt_tokens_total|(kv|gpu)_cache_usage_perc)|llamacpp:n_decode_total)[ {]`)
 
 // progress is one reading of an engine's counters.

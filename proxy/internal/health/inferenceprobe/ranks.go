@@ -41,8 +41,8 @@ const sglangRankCheck = `{"input_ids":[0],"sampling_params":{"max_new_tokens":1,
 	`"routed_dp_rank":%[1]d,"bootstrap_host":"2.2.2.2","bootstrap_room":%[1]d}`
 
 // askSGLangRank requests a token from one SGLang rank. It replaces /health_generate, which passes if any rank has
-// output. canTell is false for a model that does not generate text, and for an SGLang version without counters, in
-// which a full rank would appear frozen.
+// output. canTell is false for a model that does not generate text. It is also false for an SGLang version without
+// counters, where a rank that is merely full would appear frozen.
 func (c *Check) askSGLangRank(ctx context.Context) (v ResultWithStatus, canTell bool) {
 	counters, err := c.sglangCounters(ctx)
 	if err != nil {
@@ -73,7 +73,7 @@ func (c *Check) sglangCounters(ctx context.Context) (string, error) {
 // exist. An engine that honors the rank rejects that request without doing any work. model can be empty.
 func IgnoresRanks(ctx context.Context, server Server, model string, ranks int) bool {
 	c := &Check{Server: server, Rank: &Rank{Local: ranks}, Proven: new(atomic.Bool)}
-	_, models, _ := c.exchange(ctx, "/v1/models", nil) // If this request fails, the next request fails too.
+	_, models, _ := c.exchange(ctx, "/v1/models", nil) // If this request for the model list fails, the next request fails too.
 	model = cmp.Or(model, gjson.GetBytes(models, "data.0.id").Str)
 	for index := range forms {
 		if v := c.tryForm(ctx, index, model); v.Status != http.StatusNotFound {

@@ -74,8 +74,8 @@ func (c *Check) askSGLang(ctx context.Context) ResultWithStatus {
 	return c.classify(status, body, err)
 }
 
-// tryForms sends the requests in forms until the server serves a request, or turns out to be busy or unavailable. It
-// starts with the form that last succeeded.
+// tryForms sends the request variants in the forms list one at a time, until the server serves one of them or turns out
+// to be busy or unavailable. It starts with the variant that last succeeded.
 func (c *Check) tryForms(ctx context.Context, model string) (first ResultWithStatus) {
 	start := int(c.form.Load())
 	for i := range forms {

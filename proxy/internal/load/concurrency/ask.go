@@ -32,9 +32,9 @@ type Asker struct {
 	seemsBroken bool
 }
 
-// Ask polls the engine and returns the signal (the endpoint) that responded, the parsed reading and the raw response.
-// It tries only the signal that worked last time, or all known signals if none did. The returned signal is nil if no
-// response states the engine's size.
+// Ask polls the engine. It returns the loadmetrics.Signal of the endpoint that responded, the parsed reading and the
+// raw response. It tries only the Signal that worked last time or, if none did, all known Signals. The returned Signal
+// is nil if no response states the engine's size.
 func (a *Asker) Ask(ctx context.Context, to Sender) (_ *loadmetrics.Signal, _ loadmetrics.Reading, responseBody []byte) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()

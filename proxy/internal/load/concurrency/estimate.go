@@ -35,11 +35,12 @@ const (
 	fullReadings = 3
 	// firstStepDivisor determines the first growth step, which is the number of slots divided by this value.
 	firstStepDivisor = 16
-	// calmSeconds is how long the slots must go without a reason to shrink or grow before they return to their usual
-	// number.
+	// calmSeconds is how many seconds must pass without a reason to raise or lower the number of slots before that
+	// number returns to its usual value.
 	calmSeconds = 10
 	// backlogReadings is roughly how many readings with waiting requests are averaged to decide what the engine is busy
-	// with. They must span a long prompt, whose tokens the engine counts only when it has finished the prompt.
+	// with. These readings must span the processing of a long prompt, because the engine counts a prompt's tokens only
+	// when it has finished that prompt.
 	backlogReadings = 16
 	// fullCache is the threshold for cacheNeed at which the KV cache counts as the bottleneck, even while the engine
 	// mostly processes prompts.
@@ -60,9 +61,9 @@ type Estimate struct {
 	backlogStreak, secondsUntilReset int
 	// backlogTokens holds decaying sums of the input and output tokens of the readings in which requests waited.
 	backlogTokens sample
-	// cacheNeed is the fraction of the KV cache that would be full with one more sequence, as a decaying maximum over
-	// the readings in which requests waited. It is a maximum because a single reading can fall between the end of one
-	// sequence and the start of the next.
+	// cacheNeed is the fraction of the KV cache that would be full with one more sequence. It is a decaying maximum
+	// over the readings in which requests waited. A single reading is not enough, because it can fall between the end
+	// of one sequence and the start of the next.
 	cacheNeed float64
 	// last is the previous reading, or nil before the first.
 	last   *loadmetrics.Reading
@@ -77,8 +78,8 @@ func (e *Estimate) Slots() int { return max(1, e.slots) }
 func (e *Estimate) Size() demand.Size { return e.group.sizeOf(e.stated) }
 
 // setStated records the size that an engine reports or is assumed to have, and resets the slots if that changes the
-// stated size. Only a size that the engine reports overrides the flag, because SGLang lowers the value of its flag to
-// what its memory allows.
+// stated size. A size from the engine's flag takes precedence over an assumed size, but not over a reported size,
+// because SGLang lowers the value of its flag to what its memory allows.
 func (e *Estimate) setStated(size demand.Size) {
 	contradictsFlag := size.Origin == demand.Reported && size.Slots != e.flag.Slots
 	if e.flag.IsKnown() && !contradictsFlag {
@@ -122,7 +123,7 @@ func (e *Estimate) add(r loadmetrics.Reading, wantsMore, queuesRequests bool) {
 	}
 	e.slots = min(max(1, e.slots, r.Running), ceiling(e.stated))
 	if queuesRequests {
-		did.withWaiting = 1 // Without the window, the queued requests would be waiting in the engine.
+		did.withWaiting = 1 // Count this reading as having waiting requests. Without the prompt window, the queued requests would be waiting in the engine.
 	}
 	e.group.add(did)
 }
@@ -133,8 +134,9 @@ func (e *Estimate) addIdle() {
 	e.calmDown()
 }
 
-// adaptToBacklog handles a reading in which requests wait in the engine. Once the backlog has lasted for fullReadings,
-// it sets the slots closer to the number of running sequences, unless the engine is only busy processing prompts.
+// adaptToBacklog handles a metrics reading that shows requests waiting in the engine. Once this backlog has lasted for
+// fullReadings readings, it moves the number of slots closer to the number of running sequences, unless the engine is
+// only busy processing prompts.
 func (e *Estimate) adaptToBacklog(r loadmetrics.Reading, did sample) {
 	e.backlogStreak, e.step, e.secondsUntilReset = e.backlogStreak+1, 0, calmSeconds
 	e.backlogTokens.input += did.input - e.backlogTokens.input/backlogReadings
@@ -146,8 +148,9 @@ func (e *Estimate) adaptToBacklog(r loadmetrics.Reading, did sample) {
 	case e.backlogTokens.isMostlyPrompts() && e.cacheNeed < fullCache:
 		e.slots = max(e.slots, e.stated.Slots)
 	default:
-		// One reading at most halves the number of sequences in the engine. Requests that finish within one step rarely
-		// appear as running, so the slots for such traffic must stop falling as soon as the waiting stops.
+		// One metrics reading can at most halve the number of sequences in the engine. Requests that finish within one
+		// engine step rarely appear as running. For such traffic, the number of slots must therefore stop falling as
+		// soon as requests stop waiting.
 		e.slots = max(r.Running, min(e.slots, r.Running+r.Waiting)/2)
 	}
 }

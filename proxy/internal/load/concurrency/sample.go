@@ -18,8 +18,8 @@ type sample struct {
 	// output, and withWaiting counts the readings that showed waiting requests.
 	readings, withWork, withWaiting int
 	running                         int
-	// worked sums the running sequences like running, but counts at least 1 for a reading with output, because a
-	// request that finishes within one step never appears as running.
+	// The worked field sums the running sequences, as the running field does, but counts at least 1 for a reading with
+	// output. That is needed because a request that finishes within one engine step never appears as running.
 	worked               float64
 	cache, input, output float64
 }
@@ -61,7 +61,8 @@ func (s sample) isFull() bool { return 2*s.withWaiting > s.readings }
 func (s sample) fillsCache() bool { return 2*s.cache > float64(s.readings) }
 
 // isMostlyPrompts reports whether the engines mainly processed prompts instead of generating output. This distinguishes
-// them from engines that run few sequences for another reason, such as a limit in a file that Gangway cannot read.
+// engines that run few sequences because they are busy with prompts from engines that do so for another reason, such as
+// a limit in a file that Gangway cannot read.
 func (s sample) isMostlyPrompts() bool { return s.input > promptsPerOutput*s.output }
 
 func (s sample) isIdle() bool { return s.withWork+s.withWaiting == 0 }

@@ -10,10 +10,12 @@ import (
 )
 
 // The reported size is the number of sequences that the servers ran when they were last saturated. It stays valid as
-// long as the traffic resembles the traffic that saturated them. A fixed expiry would not work, because the autoscaler
-// keeps the servers from being saturated again: a size that expired would take replicas away from a job that is still
-// running, and a size that never expired would keep them after the job. All servers with the same flag are analyzed
-// together, because they share the traffic and a new server has not seen any of it yet.
+// long as the traffic resembles the traffic that saturated them. Time alone cannot decide that, because the autoscaler
+// keeps the servers from being saturated again. A size that expired after a fixed time would take replicas away from a
+// job that is still running. A size that never expired would keep the replicas after the job has ended.
+//
+// All servers with the same flag are analyzed together, because they share the traffic and a new server has not seen
+// any of it yet.
 
 const (
 	// fullSeconds is the period for detecting saturation: the servers count as full if they were full in more than half
@@ -22,8 +24,8 @@ const (
 	// The current traffic is measured over the last presentSeconds seconds that had work. After endSeconds seconds
 	// without any work, the traffic counts as ended.
 	presentSeconds, endSeconds = 20, 60
-	// maxExcess is the factor by which random variation can let a server exceed the sequences and output that it had
-	// when it was saturated.
+	// maxExcess allows for random variation. The same traffic can give a server up to this many times the sequences and
+	// output that the server had when it was saturated.
 	maxExcess = 1.5
 	// maxChange is the factor by which the same traffic can temporarily appear lighter.
 	maxChange = 3
@@ -31,13 +33,13 @@ const (
 	stepSeconds = 0.1
 )
 
-// Siblings groups the servers of a model by the size that their command-line flag states. The servers of a group share
-// one measurement of their capacity.
+// Siblings groups the servers of a model by the concurrency limit that their command-line flag states. The servers of a
+// group share one measurement of their capacity.
 type Siblings map[demand.Size]*group
 
-// NewEstimate returns the Estimate for a new server. flag is zero if the server's command line states no size. The
-// Estimate starts with the size of the other servers with that flag, because otherwise the queue would send its whole
-// backlog to each new replica.
+// NewEstimate returns the Estimate for a new server. The flag argument is the size that the server's command line
+// states, or zero if it states none. The Estimate starts with the size of the other servers with the same flag value,
+// because otherwise the queue would send its whole backlog to each new replica.
 func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 	g := all[flag]
 	if g == nil || g.isAbandoned() {
@@ -51,23 +53,24 @@ func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 	return e
 }
 
-// group holds the shared capacity measurement of all servers of a model that have the same flag.
+// group holds the capacity measurement that a model's servers share if their command-line flags state the same size.
 type group struct {
 	mu sync.Mutex
-	// stated is the size that a server of the group stated most recently. mostRunning is the highest number of
-	// sequences that a single server has run.
+	// The stated field is the size that was most recently stated by any server of the group. mostRunning is the highest
+	// number of sequences that a single server has run.
 	stated      demand.Size
 	mostRunning int
 	// watched is the last time at which the group had a server.
 	watched time.Time
 
-	// seconds holds one sample for each recent second that had readings, oldest first, so it does not change while all
-	// servers are frozen or broken. next accumulates the current second, whose Unix time is nextSecond.
+	// The seconds field holds one sample for each recent second that had readings, oldest first. It therefore does not
+	// change while all servers are frozen or broken. The next field accumulates the sample for the current second,
+	// whose Unix time is nextSecond.
 	seconds    []sample
 	next       sample
 	nextSecond int64
-	// full is the size that was measured when the servers were last saturated, or zero if no measurement is still
-	// valid. fitting is that size adjusted to the current traffic.
+	// The full field is the size that was measured when the servers were last saturated, or zero if no measurement is
+	// still valid. The fitting field is that size adjusted to the current traffic.
 	full, fitting demand.Size
 }
 
@@ -105,8 +108,8 @@ func (g *group) sizeOf(stated demand.Size) demand.Size {
 	return size
 }
 
-// usualSlots returns the slots of a server in which no requests are waiting. That is the server's reported size, unless
-// prompt processing was the bottleneck when that size was measured. In that case, it is the stated size.
+// usualSlots returns the number of slots for a server in which no requests are waiting. It is normally the size that
+// sizeOf returns. If prompt processing was the bottleneck when that size was measured, it is the stated size instead.
 func (g *group) usualSlots(stated demand.Size) int {
 	if size := g.sizeOf(stated); size.Traffic.Prompt <= promptsPerOutput {
 		return size.Slots
@@ -123,8 +126,9 @@ func (g *group) upperBound(stated demand.Size) demand.Size {
 	return stated
 }
 
-// inherit adopts a size that another proxy Pod has measured, unless this Pod has its own measurement. Otherwise,
-// restarting the proxy Pods would make the autoscaler trust the flag again and remove replicas that are needed.
+// inherit adopts a size that another proxy Pod has measured, unless the group already has a measured or inherited size.
+// Otherwise, restarting the proxy Pods would make the autoscaler trust the flag again and remove replicas that are
+// needed.
 func (g *group) inherit(size demand.Size) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -181,11 +185,12 @@ func (g *group) fit() {
 	}
 }
 
-// measure computes a size from the seconds in which the servers were saturated. isFull is false, and the size is zero,
-// unless they were saturated for more than half of fullSeconds.
+// measure computes a server's size (its number of slots) from the one-second samples in which the servers were
+// saturated. isFull is false, and the size is zero, unless they were saturated for more than half of fullSeconds.
 func measure(seconds []sample) (_ demand.Size, isFull bool) {
-	// Each second has the same weight in the description of the traffic. New replicas process prompts before they
-	// produce output, and would otherwise outweigh the other seconds.
+	// Sum the traffic per server, so that each second has the same weight in the description of the traffic. New
+	// replicas process prompts before they produce output, and the seconds with such replicas would otherwise outweigh
+	// the other seconds.
 	var all, perServer sample
 	count, mostRunning := 0, 0.0
 	for _, s := range seconds {
@@ -209,8 +214,8 @@ func measure(seconds []sample) (_ demand.Size, isFull bool) {
 	return size, true
 }
 
-// sizeFor adjusts full, a size measured at saturation, to the current traffic. It returns zero if the measurement does
-// not apply to that traffic.
+// sizeFor adjusts a size that was measured at saturation (the full argument) to the current traffic. It returns zero if
+// the measurement does not apply to that traffic.
 func sizeFor(now sample, full demand.Size) demand.Size {
 	switch {
 	case now.isIdle():
@@ -228,8 +233,8 @@ func sizeFor(now sample, full demand.Size) demand.Size {
 	return demand.Size{}
 }
 
-// isAlike reports whether the current traffic could be the same traffic whose prompts saturated the servers when full
-// was measured.
+// isAlike reports whether the current traffic could be the same as the traffic whose prompts saturated the servers. The
+// full argument is the size that was measured at that time.
 func isAlike(now sample, full demand.Size) bool {
 	mostRunning, then := maxExcess*float64(full.Slots), full.Traffic
 	switch {

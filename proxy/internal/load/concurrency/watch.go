@@ -16,7 +16,8 @@ const (
 	// the engine has capacity again.
 	windowInterval = 250 * time.Millisecond
 	// restInterval is the time between two polls if the model is idle, or if the server does not report its requests.
-	// These polls detect an engine that has restarted with another size, or that only other proxy Pods use.
+	// These polls detect an engine that has restarted with a different concurrency limit, and an engine that only other
+	// proxy Pods use.
 	restInterval = time.Minute
 )
 
@@ -114,8 +115,8 @@ func (w *watcher) isDue() bool {
 }
 
 // update polls the engine and reports whether that produced a reading. isRegular is false for the extra polls that a
-// full window triggers. Only regular readings update the slots and sizes, because their rules count each reading as one
-// second.
+// full prompt window triggers. Only regular readings update the slots and sizes, because the rules that compute those
+// values count each reading as one second.
 func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 	hadSignal := w.signal != nil
 	var responseBody []byte
@@ -126,7 +127,7 @@ func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 		w.pause = restInterval
 		w.addReadings(responseBody, isRegular)
 	case hadSignal:
-		w.pause = interval // A single failure leaves the windows in place, because removing them would let a whole backlog into the engine.
+		w.pause = interval // After a single failed poll, the prompt windows stay in place, because removing them would let a whole backlog into the engine.
 	default:
 		w.pause = min(max(interval, 2*w.pause), restInterval)
 		worksWithoutSignal := w.pause == restInterval && !w.seemsBroken

@@ -13,16 +13,17 @@ import (
 // times cannot reveal the speed, because a non-streaming response also includes the time to generate its output.
 
 const (
-	// windowSeconds is how long a request waits in an engine that is busy with prompts. With a shorter time, an engine
-	// that serves non-streaming requests would run out of prompts before a reading could show it.
+	// windowSeconds sets the size of the prompt window, and so how long a request waits in an engine that is busy with
+	// prompts. With a shorter time, an engine that serves non-streaming requests would run out of prompts before a
+	// reading of its metrics could show that.
 	windowSeconds = 1.5
 	// FirstWindow is the size of a server's prompt window in bytes until its speed has been measured. It is about 8,000
 	// tokens, which a slow GPU processes in 2 seconds.
 	FirstWindow = 32 << 10
 	// followSeconds is roughly how long the window takes to adapt to a change in the engine's speed.
 	followSeconds = 3
-	// maxGrowthFactor limits the factor by which one measurement can make a window jump. The engine counts a long
-	// prompt all at once when it finishes the prompt, which overstates its speed.
+	// maxGrowthFactor limits the factor by which one measurement can make a prompt window jump. The engine counts a
+	// long prompt all at once when it finishes the prompt, so a measurement can overstate the engine's speed.
 	maxGrowthFactor = 4
 	// minMeasurement is the minimum duration of a speed measurement. Without it, the work of a whole engine step could
 	// be divided by the short time between two close readings.
@@ -52,8 +53,9 @@ type measurement struct {
 	// began is when the measurement started, or zero if none is in progress. first is the reading at that time.
 	began time.Time
 	first loadmetrics.Reading
-	// begunSize is the sum of load.Progress.Begun during the measurement. hadGap is true if there was an interval
-	// between two readings in which the window was never full.
+	// begunSize is the size in bytes of the prompts that the engine has started during the measurement (the sum of
+	// load.Progress.Begun). hadGap is true if there was an interval between two readings in which the window was never
+	// full.
 	begunSize float64
 	hadGap    bool
 }
@@ -107,8 +109,8 @@ func (w *window) measure(r loadmetrics.Reading, progress load.Progress, now time
 func (w *window) follow(r loadmetrics.Reading, seconds float64) {
 	m := &w.measurement
 	did := sampleOf(r, m.first)
-	// An engine that had too few prompts, or that was saturated for another reason, can be faster than measured. In
-	// that case, the window may only grow.
+	// An engine that had too few prompts, or that was saturated for another reason, may be able to process prompts
+	// faster than was measured. In that case, the window may only grow.
 	showsSpeed := !m.hadGap && did.isMostlyPrompts()
 	approach := func(size *float64, wanted float64) {
 		if showsSpeed || wanted > *size {

@@ -64,7 +64,7 @@ func Admit(log *audit.Log) middleware.Func {
 		owner, isRequired := t.Owner(), requiresRecord(log, t)
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			a := req.Audit
-			if a != nil && isRequired { // An excluded model may have fallen back to an AIService that is not excluded.
+			if a != nil && isRequired { // A request for a model that is excluded from the audit log may have fallen back to an AIService that is not excluded.
 				a.IsRequired.Store(true)
 			}
 			if a != nil && a.IsRequired.Load() && a.Admit(r.Context(), owner) != nil {

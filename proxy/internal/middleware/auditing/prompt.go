@@ -32,9 +32,9 @@ func findPrompt(req *request.Request, r *http.Request, onFailure auditlog.OnFail
 		return unread, nil // The request does not reach a backend, so its body is not worth buffering.
 	}
 	if isUpload && !body.Of(r).TryLoad() {
-		// The log would keep only the size of a file, so a large upload is not rejected. If onFailure is Reject, a mere
-		// shortage of memory does not exempt an upload, because a client could cause the shortage to hide a form's
-		// prompt.
+		// An upload that is too large to buffer is not rejected, because the log would keep only the size of its file
+		// anyway. If onFailure is Reject, this exemption does not cover an upload that merely finds too little free
+		// memory, because a client could cause that shortage to hide a form's prompt.
 		isTooLarge := max(r.ContentLength, body.Of(r).Memory()) >= min(req.Body.Budget.Each, req.Body.Budget.Total)
 		if isTooLarge || onFailure == auditlog.Drop {
 			return unread, nil

@@ -92,8 +92,8 @@ func respondToUnauthorized(req *request.Request, r *http.Request, reason error) 
 	return response, nil
 }
 
-// selectProtocol adds a subprotocol to a WebSocket handshake response in which the server selected none, because a
-// browser that offered subprotocols would otherwise close the connection. forwarded holds the headers that the server
+// selectProtocol adds a subprotocol to a WebSocket handshake response in which the server selected none. A browser that
+// offered subprotocols would otherwise close the connection. The forwarded argument holds the headers that the server
 // received. withKey is the subprotocol that carried the API key, and is selected if the client offered no other.
 func selectProtocol(response, forwarded http.Header, withKey string) {
 	if response.Get(account.ProtocolHeader) == "" {

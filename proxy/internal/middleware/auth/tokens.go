@@ -25,9 +25,10 @@ func newTokenRule(all *account.Policies, ofRoute []*account.Policy, receivers []
 	return rule
 }
 
-// removesForeign reports whether tokens that belong to the policies of other routes are removed too. Any team can name
-// any issuer and audience in a policy, and could thereby strip the tokens from an application that validates them
-// itself. So this applies only to routes that a client can reach by a model's name.
+// removesForeign reports whether tokens that belong to the policies of other routes are also removed from the request.
+// That happens only on routes that a client can reach by a model's name. The restriction is needed because any team can
+// name any issuer and audience in a policy, and could otherwise strip the tokens from requests to an application that
+// validates them itself.
 func (rule tokenRule) removesForeign(req *request.Request) bool {
 	return (rule.toModel || req.Model.SelectsRoute) && len(rule.all.TokenOwners()) > 0
 }

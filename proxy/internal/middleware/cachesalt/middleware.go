@@ -60,7 +60,7 @@ func (Middleware) Configure(c *request.Config) middleware.Func {
 				return nil, err
 			}
 			if isProvider {
-				attempt.ProviderPayload = original // Only the mirrors get the salt.
+				attempt.ProviderPayload = original // The provider gets the original request body, so only the mirrors get the salt.
 			}
 			changed := r.Clone(r.Context())
 			if err := req.Body.SetPayload(changed, salted); err != nil {

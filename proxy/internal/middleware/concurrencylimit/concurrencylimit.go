@@ -50,8 +50,8 @@ func mayUseModel(req *request.Request, r *http.Request) bool {
 // admit waits until the request is within the account's limit of open requests, or returns an error if the request is
 // rejected. The request then counts toward the limit until the engines have finished working on it.
 func admit(queues *queue.Queues, a account.Account, req *request.Request, attempt *request.Attempt, r *http.Request) error {
-	// Allow twice the limit to wait, because a client can also replace a waiting request before the proxy notices that
-	// the client has canceled it.
+	// Allow twice as many waiting requests as the limit on open requests. A client can also cancel a waiting request
+	// and send a new one before the proxy notices the cancellation.
 	limit := balancing.Queue{RequestsPerServer: a.MaxOpen(), MaxWaiting: 2 * a.MaxOpen(), Timeout: graceTime}
 	if a.OnLimit == tokenpolicy.Queue {
 		limit.MaxWaiting, limit.Timeout = int(a.QueueLength), time.Duration(a.QueueSeconds)*time.Second

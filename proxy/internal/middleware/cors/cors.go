@@ -42,9 +42,9 @@ func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 	return allowed
 }
 
-// MorePermissive picks one of two sets of CORS response headers, either of which can be nil. It returns first, unless
-// first is nil or only second allows credentials. Allowing credentials wins, because a request does not say whether its
-// page needs them.
+// MorePermissive picks one of two sets of CORS response headers, either of which can be nil. It returns second if first
+// is nil, or if only second allows credentials. Otherwise it returns first. Headers that allow credentials are
+// preferred, because a request does not say whether the web page that sent it needs credentials.
 func MorePermissive(first, second http.Header) http.Header {
 	if first == nil || !AllowsCredentials(first) && AllowsCredentials(second) {
 		return second

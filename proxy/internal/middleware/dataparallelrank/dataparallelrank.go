@@ -16,8 +16,8 @@ import (
 // choice.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
 	settings := &t.Cluster.Balancing
-	// A model that is scaled to zero has no known ports yet, and its first requests wait for the cold start after this
-	// middleware.
+	// A model that is scaled to zero has no known ports yet. Its first requests pass through this middleware before
+	// they wait for the cold start.
 	mayColdStart := t.Cluster.ScaleToZero.Model != "" && settings.Ranks == nil
 	if settings.Ranks == nil && !mayColdStart || settings.PrefillDecode != nil {
 		return next

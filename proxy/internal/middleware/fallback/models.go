@@ -16,7 +16,7 @@ import (
 )
 
 // ToModels is the middleware that reroutes a failed request to another model. It applies to the routes of models that
-// share an alias or have a fallback. The function itself returns the Chooser for the configuration that is being
+// share an alias or have a fallback. Calling a ToModels value returns the Chooser for the configuration that is being
 // applied.
 type ToModels func() *modelchoice.Chooser
 

@@ -18,8 +18,8 @@ type fallbackSearch struct {
 	// first is the original failure. isOutage is true if that failure shows that the model is down.
 	first    result
 	isOutage bool
-	// final is the result that the client gets. It remains the first failure if no other model serves the request,
-	// because a client would not retry after a fallback's rejection.
+	// final is the result that the client gets. If no other model serves the request, the client gets the original
+	// failure and not a fallback's rejection, because it would not retry after such a rejection.
 	final result
 	// isFirstRecorded is true once the first failure has been recorded. retryMayHelp is true if another model failed in
 	// a way that may be temporary. isOver is true if no further model may be tried.
@@ -48,8 +48,9 @@ func (m *modelRoute) afterFailure(req *request.Request, r *http.Request, first r
 	if s.shouldContinue() {
 		s.tryPeer(m.chooser.PeerWithoutServer(req, r, s.isOutage))
 	}
-	// Without any alternative model, a skipped request would have tried its own servers, which may work after all. They
-	// are probably frozen, however, so an error is better if a retry by the client may help.
+	// A request that skipped its model because the model is down tries that model's servers as a last resort. It would
+	// have tried them if there were no alternative model, and they may work after all. They are probably frozen,
+	// however, so an error is better if a retry by the client may help.
 	isLastResort := first.wasSkipped() && !s.retryMayHelp
 	if !s.isOver && isFirstRoute && (isLastResort || s.hasActivated()) {
 		s.final, _ = s.sendTo(req.Route, m.restart)
@@ -68,9 +69,9 @@ func (s *fallbackSearch) hasActivated() bool {
 
 func (s *fallbackSearch) shouldContinue() bool { return !s.isOver && !s.hasActivated() }
 
-// tryPeer sends the request to another model of the same alias, and does nothing if route is nil. By using the alias,
-// the client has asked for any of its models, so a peer's rejection is final unless it is only about the size of the
-// context window.
+// tryPeer sends the request to a peer, which is another model with the same alias. It does nothing if route is nil. By
+// using the alias, the client has asked for any of its models, so a rejection by the peer is final. The exception is a
+// rejection that is only about the size of the context window.
 func (s *fallbackSearch) tryPeer(route *routing.Route) {
 	if route == nil {
 		return

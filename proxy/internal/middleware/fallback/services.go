@@ -52,14 +52,14 @@ func servicesFor(req *request.Request, method string, destinations []*routing.De
 	return services
 }
 
-// fallBack tries the AIServices in order, and returns the first successful result, or else the last service's result.
-// If the last service rejected the request, fallBack returns the first failure instead, because a client would not
-// retry after status 400 although its own model may soon be back.
+// fallBack tries the AIServices in order, and returns the first successful result. If none succeeds, it returns the
+// last service's result. However, if the last service rejected the request, fallBack returns the original failure (the
+// parameter named first), because a client would not retry after status 400 although its own model may soon be back.
 func fallBack(t middleware.Target, req *request.Request, r *http.Request, services []*routing.Destination, first result) result {
 	reason := first.describe()
 	first = first.inMemory()
-	// A request that never got a slot has not reserved its rate limit tokens yet. A request that its rate limit
-	// rejected is rejected here too.
+	// A request that never got a slot has not reserved its rate limit tokens yet, so reserve them now. If its rate
+	// limit has already rejected the request, it is rejected here too.
 	for !req.ReserveTokens() {
 		if err := req.Usage.Limits.Await(r); err != nil {
 			return result{attempt: first.attempt, err: err}

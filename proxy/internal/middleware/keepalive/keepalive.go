@@ -19,8 +19,8 @@ func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler
 	if interval <= 0 {
 		return next
 	}
-	// A new session is established through the headers of the server's response. So with sessions, these headers are
-	// sent as early as they would be without keep-alives, unless the request has a fallback.
+	// A new session is established through the headers of the server's response. So if the route uses sessions, those
+	// headers are sent as early as they would be without keep-alives. The exception is a request that has a fallback.
 	hasSessions := t.Config.Sessions(t.Route.Forward, t.Destination.Cluster) != nil
 	holdsHeaders := !hasSessions || len(t.Route.Forward.Reserves()) > 0
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {

@@ -47,14 +47,14 @@ func (mw *Middleware) wrap(t middleware.Target, next middleware.Handler) middlew
 	}
 	rules := t.Config.Rules(t.Route)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// Copy the operation, because send can be called by the transport when it finishes reading the body. So send
-		// must not read any part of the request that can change.
+		// The transport can call the send function below when it finishes reading the body, so that function must not
+		// read any part of the request that can change. The operation is therefore copied here.
 		operation := *req.Operation()
 		send := func() {
 			for i := range mirrors {
 				m := &mirrors[i]
-				// A path can be open for the route's own backend, which need not be an engine, and still be closed for
-				// a mirror that is an engine.
+				// Check the path for each mirror. A path that is blocked for engines can still be allowed for the
+				// route's own backend, which need not be an engine.
 				isClosed := t.Config.IsEngine(m.Cluster) && rules.Refusal(r.Method, r.URL.EscapedPath()) != ""
 				if !isClosed && t.Config.Clusters[m.Cluster] != nil && m.Applies() {
 					mw.start(req, &operation, m, r)

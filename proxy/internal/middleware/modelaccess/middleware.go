@@ -89,8 +89,8 @@ func newRoute(t middleware.Target, catalog *modelcatalog.Catalog) *route {
 	if rt.isLocal {
 		return rt
 	}
-	// The route's author has declared its backends to be interchangeable, so the names of all of them count. Fallbacks
-	// and mirrors only substitute for them, and add no names.
+	// The route's author has declared its backends to be interchangeable, so the route collects the model names of all
+	// of them. Fallbacks and mirrors only substitute for those backends, so they add no names.
 	reserves := t.Route.Forward.Reserves()
 	for _, to := range t.Route.Forward.Destinations() {
 		if slices.ContainsFunc(reserves, func(reserve *routing.Destination) bool { return reserve.Cluster == to.Cluster }) {
@@ -137,8 +137,8 @@ func (rt *route) check(req *request.Request, client account.Accounts, r *http.Re
 	return rt.hasAny(req, client.Models(), request.ErrNoRoute)
 }
 
-// hasAny returns nil if a backend serves one of the names. Otherwise it returns rejection, or errNamesUnknown if the
-// engines' model lists are not known.
+// hasAny returns nil if a backend serves one of the model names. Otherwise it returns the error in the rejection
+// argument, or errNamesUnknown if the engines' model lists are not known.
 func (rt *route) hasAny(req *request.Request, names []string, rejection error) error {
 	if slices.ContainsFunc(names, func(name string) bool { return slices.Contains(rt.names, name) }) {
 		return nil

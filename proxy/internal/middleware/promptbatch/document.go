@@ -95,9 +95,9 @@ func (j *documentJoiner) finish(out *bytes.Buffer) {
 // envelopeOfAll returns a JSON object with the fields that accompany the choices in the merged response, including the
 // summed usage.
 //
-// llama.cpp, which is recognized by its "timings" field, reports only the tokens of a response's first choice. Its sum
-// is therefore correct only if each part had one choice. Otherwise the result contains what llama.cpp would report for
-// an unsplit list, and the metering middleware estimates the remaining tokens.
+// llama.cpp, which is recognized by its "timings" field, reports only the tokens of a response's first choice. The sum
+// of its reports is therefore correct only if each part of the prompt list had one choice. Otherwise the result
+// contains what llama.cpp would report for an unsplit list, and the metering middleware estimates the remaining tokens.
 func (j *documentJoiner) envelopeOfAll() []byte {
 	reportsOnlyFirst := gjson.GetBytes(j.envelope, "timings").Exists()
 	if reportsOnlyFirst && j.completions > j.envelopes {

@@ -69,13 +69,16 @@ func hasShortOutputs(o *inference.Operation, p *payload.Request) (isLimited bool
 	return isLimited
 }
 
-// nextSize returns the number of prompts for the next part, or 0 if that part should wait until a running part ends.
+// nextSize returns the number of prompts for the next part of the list, or 0 if that part should wait until a running
+// part ends.
 //
 // A part occupies its slots until its longest completion ends, so it normally gets one prompt. However, a slot that
 // passes to another request stays empty for one engine step, which is significant for short outputs. With short
-// outputs, a part therefore takes all free slots of a server. If no slot is free and the list has no running part that
-// will free any, the part waits for a quarter of the slots, because with fewer the list would progress very slowly on a
-// busy model. A part with several prompts is also limited to what fits into a server's prompt window.
+// outputs, a part therefore takes all free slots of a server.
+//
+// If no slot is free and the list has no running part that will free any, a part with short outputs waits for a quarter
+// of the slots. With fewer slots, the list would progress very slowly on a busy model. A part with several prompts is
+// also limited to what fits into a server's prompt window.
 func (l *list) nextSize(othersRun bool) int64 {
 	capacity := l.capacity()
 	slots := capacity.Free

@@ -7,7 +7,8 @@ import (
 	"github.com/tidwall/sjson"
 )
 
-// indexes renumbers the completions of all parts into one sequence, because an engine numbers each part from 0.
+// indexes renumbers the completions of all parts of a prompt list into one sequence, because an engine numbers each
+// part's completions from 0.
 //
 // A request does not always say how many completions each prompt gets. So a part that is merged in list order starts
 // after the highest index seen so far.

@@ -19,7 +19,8 @@ import (
 // does not read.
 type parts struct {
 	req *request.Request
-	// whole is the attempt that the earlier middleware sees, and message is its HTTP request with the whole list.
+	// The whole field is the attempt that the earlier middleware sees. The message field is that attempt's HTTP
+	// request, which contains the entire prompt list.
 	whole   *request.Attempt
 	message *http.Request
 	next    middleware.Handler
@@ -40,15 +41,16 @@ type parts struct {
 	started bool
 	// isBackingOff is true if no further part may be sent until a running part has ended.
 	isBackingOff bool
-	// missedFallback is true if the list had a fallback or another alternative backend, but can no longer move there
-	// because its response has begun. It is copied to request.Request.MissedFallback for each remaining part.
+	// missedFallback is true if the prompt list had a fallback or another alternative backend, but can no longer move
+	// there because its response has begun. It is copied to request.Request.MissedFallback for each remaining part of
+	// the list.
 	missedFallback bool
 }
 
 // part is a request that contains a subset of a list's prompts.
 type part struct {
-	// from is the unsent remainder of the list before this part was taken from it, so that the part's prompts can be
-	// put back.
+	// from is the unsent remainder of the list as it was before this part was taken from it. It is kept so that the
+	// part's prompts can be put back.
 	from    rest
 	prompts int64
 	// isEarly is true if the part was sent while other parts were running.
@@ -57,7 +59,8 @@ type part struct {
 	attempt  *request.Attempt
 	cancel   context.CancelFunc
 	buffered bufferedPart
-	// counted is how many of this part's sends have already been added to the attempt for the whole list.
+	// counted is how many of the times that this part was sent have already been recorded in the Attempt of the whole
+	// list.
 	counted int
 	// response is set if the part has ended with a response that still has to be read.
 	response *http.Response
@@ -151,7 +154,8 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 	return req
 }
 
-// report applies a part's event to the request for the whole list, which is what the earlier middleware sees.
+// report applies an event from one part of a prompt list to the request for the whole list. The middleware earlier in
+// the chain sees only that request.
 func (all *parts) report(n partEvent) {
 	req, p := all.req, n.part
 	all.whole.NoteParts(n.times-p.counted, n.server)
@@ -162,17 +166,17 @@ func (all *parts) report(n partEvent) {
 	if p == all.waiting && !p.isEarly {
 		req.Log.QueueDuration += n.queueDuration
 	}
-	// Stop updating these fields once an engine has worked on a part. From then on, the list must be charged even if
-	// its client disconnects while a later part waits.
+	// Stop updating these fields once an engine has worked on a part of the prompt list. From then on, the list must be
+	// charged even if its client disconnects while a later part waits.
 	if !all.started {
-		// An abandoned wait for rate limit tokens is recorded in the list's request, and an abandoned wait for slots in
-		// the part's request.
+		// Check both requests for an abandoned wait. A wait for rate limit tokens is recorded in the request for the
+		// whole list, and a wait for slots is recorded in the request for this part of the list.
 		req.Usage.Sent, req.Usage.Abandoned = time.Now(), req.Usage.Abandoned || n.abandoned
 	}
 }
 
-// follow updates the state of the parts for an event. It returns true if the event is fully handled and does not affect
-// the response.
+// follow updates the state of the list's parts after an event from one of them. It returns true if the event is fully
+// handled and does not affect the response.
 func (all *parts) follow(n partEvent) (isOwn bool) {
 	p, wasWaiting := n.part, n.part == all.waiting
 	switch {
@@ -225,7 +229,8 @@ func (all *parts) detach(p *part) *http.Response {
 	return p.response
 }
 
-// endAllBut ends all parts except kept, which can be nil, and stops sending further parts.
+// endAllBut ends all parts of the prompt list except the kept argument, which can be nil. It also stops further parts
+// from being sent.
 func (all *parts) endAllBut(kept *part) {
 	// Go backward to end the waiting part first. Otherwise it would get the slots that the other parts free.
 	for _, p := range slices.Backward(slices.Clone(all.open)) {

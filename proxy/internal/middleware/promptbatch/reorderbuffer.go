@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// maxBuffered limits the memory of a list's parts. It separately limits a merged response that is buffered until
-	// its last part has succeeded.
+	// maxBuffered limits the memory of a prompt list's parts. The same limit applies separately to a merged response
+	// that is buffered until its last part has succeeded.
 	maxBuffered = 8 << 20
 	// partCost is the approximate memory in bytes of a part that has ended, not counting its response.
 	partCost = 2 << 10
@@ -18,8 +18,8 @@ const (
 
 func bufferLimit(budget *body.Budget) int64 { return min(maxBuffered, budget.Total/16) }
 
-// reorderBuffer accounts for the responses that are buffered because earlier parts have not been merged yet. Without
-// buffering, one slow response would keep the later parts in their slots.
+// reorderBuffer accounts for the responses that are buffered because the responses to earlier parts of the prompt list
+// have not been merged yet. Without buffering, one slow response would make the later parts keep their queue slots.
 type reorderBuffer struct {
 	budget *body.Budget
 

@@ -47,15 +47,16 @@ type joinedResponse struct {
 	joiner  joiner
 	streams *streamJoiner
 	indexes indexes
-	// current is the part that the joiner is reading, or nil. failed is the response that caused errPartFailed.
+	// current is the part of the prompt list whose response the joiner is reading, or nil. The failed field is the
+	// response that caused errPartFailed.
 	current *part
 	failed  *http.Response
 
 	// out holds the bytes that the client reads next, and err is returned after them.
 	out bytes.Buffer
 	err error
-	// buffered accounts for the memory of out before the response has begun, and parsed accounts for the joiner's
-	// memory.
+	// The buffered field accounts for the memory of the out buffer before the response has begun. The parsed field
+	// accounts for the joiner's memory.
 	buffered, parsed memory
 }
 

@@ -20,8 +20,9 @@ import (
 type partEvent struct {
 	part *part
 	kind partEventKind
-	// ticket is set for an admitted event. response is set for a began event, and for an ended event if the list has to
-	// read the response. data is set for a streamed event.
+	// The following fields depend on the event's kind. The ticket field is set for the kind "admitted", and the data
+	// field for "streamed". The response field is set for "began", and also for "ended" if the list's goroutine has to
+	// read the response.
 	ticket   *queue.Ticket
 	response *http.Response
 	data     []byte
@@ -42,7 +43,8 @@ type partEventKind int
 const (
 	// admitted means that the part has been given its slots.
 	admitted partEventKind = iota
-	// began marks the start of a stream that is forwarded while it arrives, and streamed carries that stream's bytes.
+	// The began event marks the start of a stream that is forwarded while it arrives. Events of the kind streamed carry
+	// that stream's bytes.
 	began
 	streamed
 	// ended is a part's last event.
@@ -68,7 +70,8 @@ type sender struct {
 	list context.Context
 	// passesOn is true if stream events can be merged as they arrive, without waiting for earlier parts.
 	passesOn bool
-	// events carries the part's events to the list. The list stops receiving them once the closed channel is closed.
+	// The events channel carries this part's events to the prompt list. The channel named closed is closed when the
+	// list stops receiving them.
 	events chan<- partEvent
 	closed <-chan struct{}
 }
@@ -146,7 +149,8 @@ func (s *sender) tell(n partEvent) bool {
 		pair: req.Log.Record, queueDuration: req.Log.QueueDuration, abandoned: req.Usage.Abandoned,
 	}
 	n.times, n.server = req.Attempt.Sent()
-	// Count an admitted part as sent already, because this is the last event that the list receives if it ends early.
+	// Count an admitted part as already sent. If the prompt list ends early, this is the last event that it receives
+	// from this part.
 	if n.kind == admitted {
 		n.times = 1
 		if id := n.ticket.Server(); id != 0 {

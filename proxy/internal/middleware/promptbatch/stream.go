@@ -14,12 +14,12 @@ import (
 
 const doneData = "[DONE]"
 
-// streamJoiner merges the server-sent event streams of a list's parts into one stream.
+// streamJoiner merges the server-sent event streams for the parts of a prompt list into one stream.
 //
 // vLLM and SGLang end a stream with an event that has the usage and no choices. These events are summed. llama.cpp
 // sends the usage together with a choice. That usage covers only that completion, and is left unchanged.
 type streamJoiner struct {
-	// indexes numbers the completions of the parts that are merged in list order.
+	// The indexes field assigns numbers to the completions of the parts that are merged in list order.
 	indexes *indexes
 	// identity holds the "id" and "created" fields of the first event, which are copied to later events.
 	identity map[string]string

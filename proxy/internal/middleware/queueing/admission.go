@@ -33,8 +33,9 @@ func (a *admission) end() {
 	})
 }
 
-// endWith ends the admission as soon as the engine has finished the response, which can be nil. An error response, or a
-// response with a known length, is already finished, so neither a slow client nor a fallback keeps the slot occupied.
+// endWith ends the admission as soon as the engine has finished the response. The response can be nil. The engine has
+// already finished an error response, or a response with a known length. In these cases the admission ends at once, so
+// neither a slow client nor a fallback keeps the slot occupied.
 func (a *admission) endWith(response *http.Response) {
 	engineWorks := response != nil && response.StatusCode/100 == 2 && response.ContentLength < 0
 	if !engineWorks {

@@ -50,8 +50,8 @@ func NoModelHas(req *request.Request, id *responseid.ID) error {
 	return notFound(id.Sealed, req.Operation().Stores, reasonNoModel)
 }
 
-// handle sends the request to the server that stores the response it refers to, if any, and seals the IDs in the
-// server's response.
+// handle forwards the request. If the request refers to a stored response, it goes to the server that stores that
+// response. handle then seals the IDs in the server's response.
 func (c *call) handle() (response *http.Response, err error) {
 	t := &idTranslator{key: c.req.Config.ResponseKey, client: c.client(), known: map[string]string{}}
 	if sealed := c.req.Operation().ResponseID; sealed != "" {

@@ -35,8 +35,8 @@ func mayHaveScope(text string) bool {
 	return strings.Contains(text, scopeMark) || strings.Contains(text, "%")
 }
 
-// addTo returns the IDs with the scope prefix that the engine should see. The IDs of anonymous clients are left
-// unchanged, unless they could refer to another scope.
+// addTo returns the IDs as the engine should see them, with the scope added as a prefix. The IDs of anonymous clients
+// are left unchanged, unless they could refer to another scope.
 func (s scope) addTo(ids []string) []string {
 	scoped := slices.Clone(ids)
 	for i, id := range ids {

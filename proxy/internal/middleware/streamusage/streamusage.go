@@ -19,9 +19,9 @@ import (
 // Final returns the middleware that asks for the token usage at the end of a stream.
 func Final() middleware.Func { return asking(usage.AskForUsage) }
 
-// Running returns the middleware that asks for the token usage in every stream event. That costs the engine and the
-// proxy some time per token, so it asks only if an interrupted stream would otherwise not be billed at the price for
-// cached tokens.
+// Running returns the middleware that asks the server to include the token usage in every stream event. That costs the
+// engine and the proxy some time per token. The middleware therefore asks only if an interrupted stream would otherwise
+// not be billed at the price for cached tokens.
 func Running(policies *account.Policies, providers *providerclient.Clients) middleware.Func {
 	wrap := asking(usage.AskForRunningUsage)
 	return func(t middleware.Target, next middleware.Handler) middleware.Handler {

@@ -17,7 +17,7 @@ type admission struct {
 	owner    *Middleware
 	req      *request.Request
 	counters []counter
-	// step is the step that the request takes next. It is irrelevant once started is true.
+	// step is the rate limiting step that the request takes next. It is irrelevant once the started field is true.
 	step    ratelimit.Step
 	started bool
 	// blocker is the counter that had no capacity at the last attempt.
@@ -112,8 +112,9 @@ func (a *admission) take(c *counter) bool {
 	return c.reserve(a.owner.limiter, step)
 }
 
-// takeOrWarn takes a step under "onLimit: warn", which never blocks the request. It warns only if the limit is really
-// used up, and not merely reserved, because "onLimit: reject" would have waited for the reservations.
+// takeOrWarn applies a ratelimit.Step under "onLimit: warn", which never blocks the request. It warns only if the limit
+// is really used up. If the limit is merely reserved, it does not warn, because "onLimit: reject" would have waited for
+// the reservations.
 func (a *admission) takeOrWarn(c *counter, step ratelimit.Step) {
 	if hasCapacity := c.reserve(a.owner.limiter, step); hasCapacity {
 		return

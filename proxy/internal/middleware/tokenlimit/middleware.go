@@ -30,8 +30,8 @@ import (
 // Middleware admits a request if the rate limits of all its accounts allow it.
 type Middleware struct {
 	limiter *ratelimit.Limiter
-	// waiting limits the memory of waiting requests, in bytes. Each request counts as at least minWaitingSize, which
-	// also limits their number.
+	// The waiting pool limits the memory of waiting requests, in bytes. Each request counts as at least minWaitingSize,
+	// which also limits their number.
 	waiting         *fairshare.Pool
 	minWaitingSize  int64
 	reservationWait time.Duration

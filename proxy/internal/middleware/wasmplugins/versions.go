@@ -91,9 +91,9 @@ func (mw *Middleware) load(f *routing.Filter, last *plugin) *plugin {
 
 func (p *plugin) loaded() bool { return p.loading.Err() != nil }
 
-// inForce returns the version that should handle requests: p if it is loaded, and otherwise the newest loaded
-// predecessor if that can serve requests. If there is no such version, it returns p, and requests must wait for p to
-// load.
+// inForce returns the plugin version that should handle requests. That is p if it is loaded. Otherwise, it is the
+// newest loaded predecessor, provided that this predecessor can serve requests. If there is no such version, inForce
+// returns p, and requests must wait for p to load.
 func (p *plugin) inForce() *plugin {
 	if previous := p.previous.Load(); previous != nil && !p.loaded() {
 		if v := previous.inForce(); v.loaded() && (v.err == nil || v.FailOpen) {

@@ -4,7 +4,7 @@ package anthropic
 // output is only requested in the prompt and not enforced. Fence lines are easy to recognize, because no line of JSON
 // begins with a backtick.
 type fence struct {
-	// marks counts the lines that begin with a backtick. inMark is true while such a line is being read.
+	// The marks field counts the lines that begin with a backtick. inMark is true while such a line is being read.
 	marks          int
 	inMark, inLine bool
 }

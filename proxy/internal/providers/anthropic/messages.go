@@ -12,8 +12,8 @@ import (
 
 // addMessages translates the chat messages, and adds the "system" and "messages" fields to out. It merges consecutive
 // messages with the same role, because the results of parallel tool calls must be in one message. System messages move
-// to the "system" field, the only place where Anthropic accepts them, and instruction is appended to them. cache is the
-// value of cache_control. Both instruction and cache can be empty.
+// to the "system" field, the only place where Anthropic accepts them. The instruction argument is appended to them. The
+// cache argument is the value of cache_control. Both arguments can be empty.
 func addMessages(out *list, messages value, instruction, cache string) {
 	var system, turns, blocks list
 	current := ""

@@ -91,8 +91,8 @@ func userID(user value) string {
 }
 
 func addSampling(out *list, in map[string]value) {
-	// In Anthropic's API, 1 is the default and the maximum of both parameters, and models reject a request that sets
-	// both.
+	// In Anthropic's API, 1 is the default and the maximum of both temperature and top_p, and models reject a request
+	// that sets both.
 	switch temperature, topP := in["temperature"].upTo(2), in["top_p"].upTo(1); {
 	case temperature < 1:
 		out.addf(`"temperature":%v`, temperature)
@@ -187,8 +187,8 @@ func addTools(out *list, in map[string]value) {
 	out.addf(`"tools":[%s],"tool_choice":{%s}`, tools, choice)
 }
 
-// function returns the "function" field of a tool, tool choice or tool call. further names the fields that v may have
-// besides "type" and "function".
+// function returns the "function" field of a tool, tool choice or tool call. The further argument lists the fields that
+// v may have besides "type" and "function".
 func function(v value, further ...string) value {
 	if kind := v.field("type"); kind.set() {
 		kind.oneOf("function")

@@ -23,8 +23,8 @@ var (
 )
 
 // strictSchema converts a JSON schema to the subset that Anthropic enforces. As in Anthropic's SDKs, objects disallow
-// additional properties, and constraints that the API would reject move into the description. about is the request's
-// description of the whole schema.
+// additional properties, and constraints that the API would reject move into the description. The about argument is the
+// request's description of the whole schema.
 func strictSchema(schema value, about string, depth int) []byte {
 	schema.require(schema.IsObject(), "a JSON schema")
 	if depth > maxSchemaDepth {

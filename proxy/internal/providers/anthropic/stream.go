@@ -44,8 +44,8 @@ type stream struct {
 type streamedToolCall struct {
 	// index is the call's position among the tool calls, not among all content blocks.
 	index int
-	// input is sent when the content block ends, and is cleared once real arguments have been sent. Clients expect {}
-	// from a call without arguments.
+	// The input field is sent as the call's arguments when the content block ends, because clients expect {} from a
+	// call without arguments. It is cleared once real arguments have been sent.
 	input string
 }
 

@@ -107,7 +107,8 @@ func EditItems(name string, array gjson.Result, edit func(gjson.Result) string) 
 	return Edits{name: string(bytes.TrimSuffix(items, []byte(","))) + "]"}
 }
 
-// Overlap reports whether e changes a field that others also changes, or an object that contains such a field.
+// Overlap reports whether e changes a field that is also changed by the Edits in the others argument, or an object that
+// contains such a field.
 func (e Edits) Overlap(others Edits) bool {
 	for path := range e {
 		for other := range others {

@@ -54,7 +54,7 @@ func (c *Call) correct(r *http.Response) (_ *http.Response, corrected bool) {
 	if c.client.Format == aiservice.Anthropic {
 		maps.Copy(edits, anthropic.RefusedThinking(c.data, message))
 	}
-	// Leave the fields that the AIService sets alone, because only its author can correct them.
+	// Do not change the request fields that the AIService sets, because only the AIService's author can correct them.
 	if len(edits) == 0 || edits.Overlap(c.set) {
 		return r, false
 	}

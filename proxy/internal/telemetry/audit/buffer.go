@@ -125,8 +125,8 @@ func (b *buffer) hasQueued() bool {
 	return len(b.queue) > 0
 }
 
-// isHolding reports whether the buffer holds records of served requests. Until the buffer is closed, records that were
-// released within holdingMemory count too.
+// isHolding reports whether the buffer holds records of served requests. Until the buffer is closed, it also returns
+// true if the buffer has held such records within the duration holdingMemory.
 func (b *buffer) isHolding() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -14,11 +14,12 @@ const (
 	omittedKey attribute.Key = "gangway.audit.omitted"
 )
 
-// addContent appends the attributes that hold the prompt and the response. Together, their values are at most c.Size() bytes long,
-// plus genai.MaxOmittedSize for the list of omissions.
+// addContent appends the attributes that hold the prompt and the response. Together, their values are at most c.Size()
+// bytes long, plus genai.MaxOmittedSize for the list of omissions.
 //
-// It does not add OpenInference's input.value and output.value, which Phoenix suggests for searches. Phoenix can also search the
-// attributes here. Copies would double the size of a record, and excerpts would make a search miss records without any warning.
+// It does not add OpenInference's input.value and output.value attributes. Phoenix suggests those two for searches, but
+// can also search the attributes that are added here. Copying the content into them would double the size of a record,
+// and storing only excerpts in them would make a search miss records without any warning.
 func addContent(span *tracepb.Span, c *genai.Content) {
 	add(span, semconv.GenAISystemInstructionsKey, c.SystemInstructions())
 	add(span, semconv.GenAIToolDefinitionsKey, c.Tools())

@@ -62,7 +62,8 @@ func (l *Log) Configure(wanted *auditlog.Destination, httpProxy egress.Proxy) {
 }
 
 // start starts the exporter with the settings that are most likely to work. These are normally the last confirmed
-// settings, or else the flags, in which the control plane keeps the previous endpoint until a change is confirmed.
+// settings or, if there are none, the command-line flags. The control plane keeps the previous endpoint in the flags
+// until a change is confirmed.
 func (l *Log) start(wanted *auditlog.Destination) {
 	saved, _ := os.ReadFile(l.settings.ConfirmedFile) // The file does not exist before the first confirmation.
 	first := auditlog.DecodeDestination(saved)
@@ -81,8 +82,9 @@ func (l *Log) start(wanted *auditlog.Destination) {
 	})
 }
 
-// followFlags rereads the mounted Secret while the destination comes from the flags, and makes changed settings a
-// candidate. It runs before each export, so a credential can be rotated without the control plane.
+// followFlags rereads the mounted Secret as long as the destination comes from the command-line flags. Changed settings
+// become the candidate destination (see destinations). It runs before each export, so a credential can be rotated
+// without the control plane.
 func (l *Log) followFlags() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -148,7 +150,7 @@ func (l *Log) dropCandidate() {
 func (l *Log) probeCandidate(ctx context.Context, c *candidate) {
 	for delays := l.newBackoff(); ; {
 		result := c.export(ctx, l.envelope.wrap(newProbe()))
-		c.disconnect() // The exporter opens its own connection.
+		c.disconnect() // This connection is only for the test export. The exporter opens its own.
 		if isOver := l.handleCandidateProbe(ctx, c, result); isOver {
 			return
 		}

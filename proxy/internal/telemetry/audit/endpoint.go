@@ -37,7 +37,8 @@ type outcome struct {
 	retryAfter time.Duration
 	// isThrottled is true if the endpoint itself asked for a pause, so the Pod must slow down regardless of the cause.
 	isThrottled bool
-	// rejected is the number of spans that a partial success reported. The failure is then Refused.
+	// rejected is the number of spans that the endpoint reported as rejected in a partial success. The failure field is
+	// then Refused.
 	rejected int
 }
 

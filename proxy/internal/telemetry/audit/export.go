@@ -28,9 +28,10 @@ const (
 
 // exporter is the state of the goroutine that empties the buffer.
 //
-// A failure, such as status 500 or a timeout, does not show whether the endpoint or a record is at fault, so a probe follows it. If
-// the probe fails too, all records wait until a probe succeeds. Otherwise, the failed batch is retried beside the other records.
-// Probes also reveal a wrong endpoint at startup, and a recovery without traffic.
+// A failure, such as status 500 or a timeout, does not show whether the endpoint or a record is at fault. It is
+// therefore followed by a probe, which exports a synthetic record. If the probe fails too, all records wait until a
+// probe succeeds. Otherwise, the failed batch is retried alongside the other records. Probes also reveal a wrong
+// endpoint at startup, and show that an endpoint has recovered even when there is no traffic.
 type exporter struct {
 	*Log
 	// endpoint is the endpoint to which the state in the other fields applies.

@@ -69,7 +69,8 @@ func readResponse(response *http.Response, body []byte) outcome {
 	case status/100 != 2:
 		return outcome{failure: auditlog.Refused, cause: cause}
 	case strings.HasPrefix(contentType, "text/html") && len(body) > 0:
-		// A login page or a web application's fallback route would otherwise swallow every record.
+		// Treat a web page as a failure. Otherwise every record that is sent to a login page, or to a web application's
+		// fallback route, would be lost silently.
 		return outcome{failure: auditlog.Refused, cause: fmt.Errorf("%w and a web page, so it is not an OTLP endpoint", cause)}
 	}
 	// Ignore decoding errors. Some endpoints respond with a non-standard body, which counts as a full success.

@@ -25,9 +25,9 @@ const (
 	// flushTimeout is how long Close waits for the remaining records to be exported. It fits into the ten seconds of a
 	// Pod's grace period that remain after the drain.
 	flushTimeout = 8 * time.Second
-	// startTimeout is how long after startup requests may wait for the first export to succeed. Rejecting them at once
-	// would make every rolling update fail some requests, and waiting for the export before becoming Ready would block
-	// updates during an outage.
+	// startTimeout is how long requests may wait for the first export to succeed after the proxy has started. Rejecting
+	// them at once would make every rolling update fail some requests. Waiting for the export before becoming Ready
+	// would block updates during an outage.
 	startTimeout = 10 * time.Second
 	// lossMemory is how long State keeps reporting that a record was lost, and rejectionMemory is how long it keeps
 	// reporting that a request was rejected.
@@ -125,7 +125,7 @@ func (l *Log) rejectsAll() bool { return !l.mayDrop() && (!l.hasAccepted || isPe
 
 func isPermanent(f auditlog.Failure) bool { return isRefusal(f) || f == auditlog.InvalidSecret }
 
-// isRefusal reports whether f is a response from the endpoint that OTLP defines as not retryable.
+// isRefusal reports whether f means that the endpoint sent a response that is not retryable according to OTLP.
 func isRefusal(f auditlog.Failure) bool { return f == auditlog.Refused || f == auditlog.Unauthorized }
 
 // acceptsRequests reports whether the endpoint's state allows new requests, which is always true with

@@ -88,8 +88,8 @@ func (r *Record) Check(ctx context.Context, owner fairshare.Owner) error {
 }
 
 // Admit reserves space for the record. It must be called each time before the request is sent to a backend. If the
-// request cannot be recorded, Admit returns ErrUnavailable with auditLogOnFailure: Reject, and drops the record with
-// Drop.
+// request cannot be recorded, the result depends on auditLogOnFailure. With Reject, Admit returns ErrUnavailable. With
+// Drop, it drops the record.
 func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	l := r.log
 	acceptsRequests := l.acceptsRequests(ctx)
@@ -99,7 +99,7 @@ func (r *Record) Admit(ctx context.Context, owner fairshare.Owner) error {
 	case r.isServed(), r.isEnded && l.mayDrop():
 		return nil
 	case r.isBodyReleased, r.isEnded:
-		return ErrUnavailable // The request has already failed, and this part of its list of prompts has only now left the queue.
+		return ErrUnavailable // The request has already failed. It is a list of prompts that is sent in parts, and this part has only now left the queue.
 	case acceptsRequests:
 		r.capture(&l.buffer.served, owner, l.minReservation(), forNewRecords)
 	}
@@ -118,8 +118,8 @@ func (r *Record) isServed() bool {
 	return r.reservation != nil && r.reservation.budget == &r.log.buffer.served
 }
 
-// capture converts the prompt, and reserves space for it plus extra bytes in the given budget. r.reservation stays nil
-// if that does not fit.
+// capture converts the prompt, and reserves space in the given budget for the converted prompt plus the number of bytes
+// in the extra argument. r.reservation stays nil if the budget lacks that space.
 func (r *Record) capture(from *budget, owner fairshare.Owner, extra int, ratio ratio) {
 	var content genai.Content
 	if r.prompt.Read != nil {

@@ -13,8 +13,8 @@ const (
 	// stuckDelay is the time between attempts for a record that the endpoint still rejects after maxRefusals.
 	stuckDelay = 30 * time.Second
 	// maxThrottled is how often a batch can be throttled before it is split, provided that the endpoint accepts other
-	// batches meanwhile. A collector also responds with status 503 if a record breaks its destination, but splitting at
-	// once would add to an overload.
+	// batches meanwhile. Such a batch is split because status 503 can also mean that one of its records breaks the
+	// collector's destination. It is not split at once, because that would add to a real overload.
 	maxThrottled = 3
 )
 
@@ -64,16 +64,16 @@ func (r *retries) add(b *batch, result outcome) {
 func (r *retries) noteAccepted(b *batch) {
 	r.accepted++
 	if b.refusals > 0 {
-		r.resetFailures() // The endpoint rejected this record earlier although it can store it, so its other rejections prove nothing either.
+		r.resetFailures() // The endpoint has now accepted a record that it rejected earlier, so its other rejections do not prove that those records are at fault.
 	}
 }
 
 // mayStrip reports whether the record in b, which is about to be exported, may be resent without its content if it is
 // rejected again.
 //
-// That requires evidence that the endpoint accepts other records. If it rejects all records, for example because its
-// size limit is too low, they wait until an operator fixes it. A successful probe is enough evidence if no other record
-// is waiting, or if the Pod is stopping.
+// That requires evidence that the endpoint accepts other records. If the endpoint rejects all records, for example
+// because its size limit is too low, the records wait until an operator fixes the endpoint. A successful probe is
+// enough evidence if no other record is waiting, or if the Pod is stopping.
 func (r *retries) mayStrip(b *batch, isOnlyExport, isStopping bool) bool {
 	isOnlyOne := isOnlyExport && len(r.batches) == 0
 	return b.refusals >= maxRefusals && (r.accepted > b.acceptedBefore || isOnlyOne || isStopping)

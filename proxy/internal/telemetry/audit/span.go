@@ -93,7 +93,7 @@ func (r *Record) span(given *Facts) *tracepb.Span {
 	f.RequestedModel, f.RespondingModel = cmp.Or(f.RequestedModel, r.prompt.Model), cmp.Or(f.RespondingModel, response.Model)
 	f.Result.InputTokens = cmp.Or(f.Result.InputTokens, response.InputTokens)
 	f.Result.OutputTokens = cmp.Or(f.Result.OutputTokens, response.OutputTokens)
-	f.Result.Status = cmp.Or(r.status, f.Result.Status) // After a keep-alive, even a failed request has the status 200.
+	f.Result.Status = cmp.Or(r.status, f.Result.Status) // Check the response for a failure, because once a keep-alive has been sent, even a failed request has the HTTP status 200.
 	if failure := response.Failure; failure != nil {
 		f.Result.ErrorType = cmp.Or(f.Result.ErrorType, strconv.Itoa(failure.Status))
 	}
@@ -147,7 +147,8 @@ func convertAttribute(a attribute.KeyValue) *commonpb.KeyValue {
 // be concatenated, so building a batch only joins these bytes.
 func encodeSpan(span *tracepb.Span, credentials []string) ([]byte, error) {
 	for _, credential := range credentials {
-		// A credential with JSON syntax in it could match the structure of an attribute, and break it.
+		// Skip a credential that contains JSON syntax. It could match part of an attribute's JSON structure, and
+		// redacting that part would break the attribute.
 		if len(credential) >= minCredential && !strings.ContainsAny(credential, `"\[]{}`) {
 			redact(span, credential)
 		}

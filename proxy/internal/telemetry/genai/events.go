@@ -232,7 +232,8 @@ func (o *Output) readFinishedItem(e *encoder, index int64, item value) {
 	switch {
 	case !s.hasDeltas[index]:
 	case call != nil && len(call.text) == 0 && len(parts) > 0:
-		// The call was announced, but its arguments were not streamed. The whole call replaces it, and an empty part is not recorded.
+		// The tool call was announced, but its arguments were not streamed. The complete call from this item replaces
+		// the announcement, and an empty part is not recorded.
 		delete(s.blocks, call.blockKey)
 		call.kind = partBlock
 	default:

@@ -45,8 +45,8 @@ func (c *Content) inputSize() int {
 	return c.messages.size() + c.system.size() + c.tools.size() + c.parameters.size()
 }
 
-// Fit truncates the Content to at most limit bytes. The response may use three quarters of the limit, or more if the
-// prompt is short. The newest messages have the next priority.
+// Fit truncates the Content to at most limit bytes. The response has priority: it may use three quarters of the limit,
+// or more if the prompt is short. After the response, the newest messages have priority.
 func (c *Content) Fit(limit int) {
 	if c.Size() <= limit {
 		return

@@ -26,7 +26,7 @@ func newList[T any](items []T, appendPieces func(T, []string) []string) list {
 		return list{}
 	}
 	var pieces []string
-	sizes, total := make([]int, len(items)), len(items)+1 // The brackets and commas need one byte more than there are items.
+	sizes, total := make([]int, len(items)), len(items)+1 // The two brackets and the commas between the items take len(items)+1 bytes.
 	for i, item := range items {
 		pieces = appendPieces(item, pieces[:0])
 		for _, piece := range pieces {

@@ -66,8 +66,8 @@ func (e *encoder) messages(item value) []message {
 	return []message{{role: user, parts: e.partsOf(item, o)}}
 }
 
-// chatMessage converts a chat message. Each tool result becomes a separate message, as in OpenAI's API, because viewers
-// show nothing else of a message that contains a result.
+// chatMessage converts a chat message. Each tool result becomes a separate message, as in OpenAI's API. If a message
+// contains a tool result, viewers do not show the rest of that message.
 func (e *encoder) chatMessage(o object) (all []message) {
 	m := message{role: e.quote(o.take("role").text()), name: e.optional(o.takeString("name"))}
 	for _, name := range [...]string{"reasoning", "reasoning_content"} {
@@ -245,7 +245,8 @@ func (e *encoder) textPart(kind, escaped string) part {
 	case "reasoning":
 		p.head = `{"type":"reasoning","content":"`
 	case "refusal":
-		// The conventions have no part for a refusal, and Phoenix would show a custom one as an empty response.
+		// The OpenTelemetry GenAI conventions have no message part type for a refusal, and Phoenix would show a custom
+		// type as an empty response.
 		p.tail = `","refusal":true}`
 	}
 	return p

@@ -57,8 +57,8 @@ func (e *encoder) omit(kind omissions, o *object, names ...string) {
 	}
 }
 
-// maxBookkeepingSize is the largest value that is dropped as mere bookkeeping. It prevents a client from hiding a
-// prompt in a field that is normally an identifier.
+// maxBookkeepingSize is the maximum size of a field's value that is dropped from the record as mere bookkeeping, such
+// as an ID or a status. The limit prevents a client from hiding a prompt in a field that is normally an identifier.
 const maxBookkeepingSize = minStringSize
 
 // isBookkeeping reports whether a field only identifies, orders or controls the caching of the object that contains it.

@@ -79,7 +79,7 @@ func (o *Output) Begin(status int, h http.Header) {
 // Write records the next piece of the response body. It must be called before that piece is sent to the client.
 func (o *Output) Write(p []byte) {
 	if o.received == 0 && o.format == asEvents && !sse.CanBegin(bytes.TrimLeft(p, "\ufeff \t\r\n")) {
-		o.format = asDocument // Custom servers also label plain text as events.
+		o.format = asDocument // Some custom servers declare a response to be an event stream although it is plain text.
 	}
 	o.received += len(p)
 	switch o.format {
@@ -126,7 +126,7 @@ func (o *Output) readDocument(e *encoder, isComplete bool) []message {
 	o.summarize(e, response)
 	finishReason := func(given value, parts []part) string {
 		if given.isEmpty() && o.truncated && isComplete {
-			return `"unknown"` // The client received the reason, but it is in the truncated part.
+			return `"unknown"` // The client received the finish reason, but it is in the part of the response that was not recorded.
 		}
 		return e.finishReason(given, parts)
 	}

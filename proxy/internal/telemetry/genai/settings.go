@@ -26,7 +26,7 @@ func isCredential(name string) bool {
 		return slices.ContainsFunc(credentialSuffixes, func(suffix string) bool { return strings.HasSuffix(name, suffix) })
 	}
 	return prefix == "" || slices.ContainsFunc(secretKeys, func(kind string) bool {
-		return strings.HasSuffix(prefix, kind) || strings.HasSuffix(prefix[:len(prefix)-1], kind) // Any separator can precede "key".
+		return strings.HasSuffix(prefix, kind) || strings.HasSuffix(prefix[:len(prefix)-1], kind) // Any separator is allowed between the preceding word and "key".
 	})
 }
 

@@ -20,8 +20,8 @@ type stream struct {
 
 	// hasDeltas holds the indexes of the items whose content has arrived incrementally, in delta events.
 	hasDeltas map[int64]bool
-	// awaitsItem is true if events were skipped because their item's final event repeats them, and that event has not
-	// arrived yet.
+	// awaitsItem is true if some of an item's events were skipped, and the item's final event has not arrived yet.
+	// Those events are skipped because the final event repeats them.
 	awaitsItem bool
 	// extraSize is the number of bytes that addExtra has used for unrecognized event fields.
 	extraSize int

@@ -93,9 +93,9 @@ func Concat(budget *Budget, parts ...[]byte) (*Body, error) {
 // Overdraft is an unlimited Budget for allocations that must not fail when the real budget is used up.
 var Overdraft = Budget{Each: math.MaxInt64, Total: math.MaxInt64}
 
-// ConcatAnyway is like Concat, but falls back to the Overdraft if the budget is used up. It is meant for the copy of a
-// body that one upstream call sends, so a request takes about as much from the Overdraft as the budget has granted for
-// its body.
+// ConcatAnyway is like Concat, but falls back to the Overdraft, which has no limit, if the budget is used up. It is
+// meant for the copy of a body that one upstream call sends. A request therefore takes about as much memory from the
+// Overdraft as the budget has granted for its body.
 func ConcatAnyway(budget *Budget, parts ...[]byte) *Body {
 	b, err := Concat(budget, parts...)
 	if err != nil {

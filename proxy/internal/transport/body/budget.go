@@ -60,15 +60,15 @@ func (b *Budget) Resize(from, to int64) error {
 
 // headroom returns the memory that a request of this size must leave free if its owner is the pool's largest user.
 //
-// Small requests may use half of the headroom. Bodies whose model is not known yet all have the same owner, so a few
-// large and slow uploads would otherwise stop every other request to their host.
+// Small requests may use half of the headroom. Otherwise, a few large and slow uploads would stop every other request
+// to their host, because bodies whose model is not known yet all have the same owner.
 func (b *Budget) headroom(size int64) int64 {
 	small, headroom := b.Total/256, b.Total/16
 	switch {
 	case size <= small:
 		return headroom / 2
 	case size > b.Total-headroom:
-		return 0 // A body this large would never fit otherwise.
+		return 0 // A body this large would never fit if the headroom had to stay free.
 	}
 	return headroom
 }

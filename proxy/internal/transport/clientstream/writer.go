@@ -118,9 +118,9 @@ func putBack(buffer *bytes.Buffer) {
 	}
 }
 
-// mayBuffer reports whether p may be buffered until its line is complete. That is not done for an unknown API, whose
-// client may not read in lines, or after a carriage return, because a stream whose lines end with only that character
-// would wait forever.
+// mayBuffer reports whether p may be buffered until its line is complete. Nothing is buffered for an unknown API,
+// because its client may not read in lines. Data that ends with a carriage return is not buffered either, because a
+// stream whose lines end with only that character would wait forever.
 func (w *Writer) mayBuffer(p []byte) bool {
 	return w.isStream && w.progress.Operation.Known() && len(w.pending)+len(p) <= sse.MaxEvent && p[len(p)-1] != '\r'
 }

@@ -26,7 +26,8 @@ const DefaultIdleTimeout = 4 * time.Second
 
 const (
 	maxIdle = 1024
-	// settled is how long it takes to notice that a server closes its connections right after a response.
+	// settled is the idle time after which a server that closes its connections right after a response is assumed to
+	// have done so.
 	settled = 200 * time.Millisecond
 	// sweepInterval is the time between two checks of the idle connections.
 	sweepInterval = time.Second
@@ -38,8 +39,8 @@ type Reuse int
 const (
 	// Safe allows only connections that have been idle for less time than the server is known to tolerate.
 	Safe Reuse = iota
-	// Any allows any idle connection, and is meant for requests that can be resent. It behaves like Safe once the
-	// server has been seen to close a connection.
+	// The value Any allows any idle connection, and is meant for requests that can be resent. It behaves like Safe once
+	// the server has been seen to close a connection.
 	Any
 	// None always opens a new connection.
 	None

@@ -12,9 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// writeUsual is a fast path that writes the same bytes as r.Write. It handles what nearly all requests to a model look
-// like: a POST with its body in memory, and nothing that net/http would sanitize or reject. On success, it closes the
-// body. Otherwise it returns false and has changed nothing but out.
+// writeUsual is a fast path that writes the same bytes as r.Write. It handles the form that nearly all requests to a
+// model have: a POST with its body in memory, and nothing that net/http would sanitize or reject. On success, it closes
+// the body. Otherwise it returns false, and has changed only the out buffer.
 func writeUsual(out *bytes.Buffer, r *http.Request) (isUsual bool) {
 	content, target, agent := body.Of(r), r.URL.RequestURI(), r.Header["User-Agent"]
 	_, hasAgent := r.Header["User-Agent"] // Without this map entry, net/http sends its default User-Agent.

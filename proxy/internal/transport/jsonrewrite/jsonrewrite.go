@@ -34,8 +34,8 @@ type Editor interface {
 	Field(of Role, name []byte) Role
 	// Hints returns substrings that identify events to edit. An event that contains none of them can be skipped.
 	Hints() [][]byte
-	// Edit returns the replacement for a Value or a Message. Both text and the result are JSON-escaped, without the
-	// surrounding quotes. For an Object, both are the text between the braces.
+	// Edit returns the replacement for a Value or a Message. The text argument and the result are both JSON-escaped,
+	// without the surrounding quotes. For an Object, they are what lies between the braces.
 	Edit(role Role, text string) string
 }
 

@@ -17,11 +17,11 @@ const (
 // response of any size can be streamed, and an event never waits for a later event.
 type scanner struct {
 	editor Editor
-	// top is the role of the outermost objects. If it is Message, the whole response is one Message, whatever its
-	// format.
+	// top is the Role of the outermost objects. If top is Message, the whole response is treated as a single Message,
+	// whatever its format.
 	top Role
-	// editsLists is true if the objects in an outermost array also have the role top. isList is true while the scanner
-	// is inside such an array.
+	// editsLists is true if the objects in an outermost array also have the Role in the top field. isList is true while
+	// the scanner is inside such an array.
 	editsLists, isList bool
 
 	// open holds the roles of the enclosing objects and arrays, outermost first. Anything nested more deeply counts as

@@ -20,8 +20,8 @@ const (
 	// event too.
 	comment Form = ": keep-alive\n\n"
 	// commentLine is an SSE comment without a blank line, for OpenAI's Go and Python SDKs. They read line by line, and
-	// can mistake a block without data for an event with missing JSON. Older Go versions always fail on such a block,
-	// and older Python versions fail once an event has had an id.
+	// can mistake a block without data for an event with missing JSON. Older versions of the Go SDK always fail on such
+	// a block. Older versions of the Python SDK fail on it once an event has had an id.
 	commentLine Form = ": keep-alive\n"
 	// ping is the keep-alive event of Anthropic's API. Its SDKs skip it anywhere in a stream, even before
 	// message_start.
@@ -30,8 +30,8 @@ const (
 	// Responses API do not get it, because OpenAI's Python and JavaScript SDKs fail on any event before
 	// response.created.
 	codexEvent Form = "event: keepalive\ndata: {\"type\":\"keepalive\",\"sequence_number\":%d}\n\n"
-	// space is the keep-alive for Ollama's newline-delimited JSON. It becomes leading whitespace on the next line,
-	// because clients fail on an empty line.
+	// space is the keep-alive for Ollama's newline-delimited JSON. It becomes leading whitespace on the next line. A
+	// newline would not work, because clients fail on an empty line.
 	space Form = " "
 )
 
@@ -58,8 +58,8 @@ func CommentFor(h http.Header) Form {
 	return comment
 }
 
-// Text returns the bytes of a keep-alive. A Responses API event carries nextNumber, the sequence number of the server's
-// next event, because the server's own events are not renumbered.
+// Text returns the bytes of a keep-alive. nextNumber is the sequence number of the server's next event. A keep-alive
+// that is a Responses API event uses that number too, because the server's own events are not renumbered.
 func (f Form) Text(nextNumber int64) []byte {
 	if f == codexEvent {
 		return fmt.Appendf(nil, string(f), nextNumber)

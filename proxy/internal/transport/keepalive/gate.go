@@ -29,8 +29,8 @@ func (g *Gate) Close() { g.closers.Add(1) }
 // Open undoes one call to Close.
 func (g *Gate) Open() { g.closers.Add(-1) }
 
-// NoteProgress records that the request is being sent to a server, or that the server has shown a reason for the wait.
-// It does nothing if g is nil.
+// NoteProgress records that the request is being sent to a server, or that its wait is explained because the engine is
+// busy with other work. It does nothing if g is nil.
 func (g *Gate) NoteProgress() {
 	if g != nil {
 		g.progress.Store(new(time.Now()))

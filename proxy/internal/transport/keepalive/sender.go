@@ -23,8 +23,8 @@ type Plan struct {
 	// EarlyHeader holds the headers to send with a keep-alive that precedes the response. It is nil if the request is
 	// not known to ask for a stream. In that case, keep-alives start only once the response turns out to be a stream.
 	EarlyHeader *EarlyHeader
-	// Page is the web origin that EarlyHeader allows to read the stream (CORS), or "". That permission is provisional,
-	// because only the server's response can grant it.
+	// Page is the origin of the web page that may read the stream according to EarlyHeader (CORS), or "". That
+	// permission is provisional, because only the server's response can grant it.
 	Page string
 	// Gate can pause the keep-alives. It is optional.
 	Gate *Gate

@@ -12,8 +12,8 @@ import (
 // Reader reads a response body on behalf of a client, and reads ahead when the client is slow. Its methods must be
 // called from one goroutine.
 //
-// After a call to Writing, a background goroutine can start to read the source. Until Stop has returned, the caller
-// must therefore not touch any state that reading the source modifies.
+// Once the Writing method has been called, a background goroutine can start to read the source. Until Stop has
+// returned, the caller must therefore not touch any state that reading the source modifies.
 type Reader struct {
 	source  io.Reader
 	cluster string
@@ -81,7 +81,7 @@ func (r *Reader) Stop() {
 		r.backlog.release()
 	}
 	if r.panicked != nil {
-		panic(r.panicked) // On the caller's goroutine, net/http logs the panic and aborts only this request.
+		panic(r.panicked) // Panic again on the caller's goroutine, where net/http logs the panic and aborts only this request.
 	}
 }
 

@@ -31,8 +31,8 @@ type Watcher struct {
 	scheduled bool
 }
 
-// NewWatcher returns a Watcher that buffers at most memory bytes in total. One response can use half of that. The last
-// quarter is off limits to the team that already uses the most.
+// NewWatcher returns a Watcher whose total buffer size, in bytes, is limited by the memory argument. One response can
+// use half of that memory. The team that already uses the most cannot use the last quarter.
 func NewWatcher(memory int64) *Watcher {
 	headroom := func(int64) int64 { return memory / 4 }
 	return &Watcher{memory: fairshare.New(memory, headroom), maxEach: memory / 2, readers: map[*Reader]struct{}{}}

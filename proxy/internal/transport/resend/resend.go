@@ -34,8 +34,8 @@ import (
 )
 
 const (
-	// maxDetours limits how many more servers get a request after the first server has failed or rejected it. Every
-	// server of an overloaded model may reject the request.
+	// maxDetours limits how many more servers get a request after the first server has failed or rejected it. The limit
+	// is needed because every server of an overloaded model may reject the request.
 	maxDetours = 2
 	// maxFailures limits how many servers may fail in a way that the request itself could have caused.
 	maxFailures = 2
@@ -166,8 +166,8 @@ func NamesUsageOption(text string) bool {
 	return strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage") || strings.Contains(text, "continuous_usage_stats")
 }
 
-// ToOldVersion reports whether a status from a server of a rollout's new version counts as Refused, so that the request
-// is retried on the old version. It applies to models with holdRolloutOn: AllErrors.
+// ToOldVersion reports whether an HTTP status counts as Refused if it comes from a server of a rollout's new version.
+// The request is then retried on the old version. This applies to models with holdRolloutOn: AllErrors.
 func ToOldVersion(status int) bool {
 	return status == http.StatusBadRequest || status == http.StatusNotFound || status == http.StatusUnprocessableEntity
 }

@@ -31,7 +31,7 @@ type model struct {
 	// reported is the status that Demand returns. Changed signals each new value.
 	reported demand.Status
 	timer    *time.Timer
-	// serversStableAt is the time from which the model's servers are known not to be in the process of being deleted.
+	// serversStableAt is the time after which it is certain that the model's servers are not being deleted.
 	serversStableAt time.Time
 }
 

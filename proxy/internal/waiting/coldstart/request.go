@@ -6,9 +6,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// settleTime is how long the first request waits after a model was reported idle, even if the model has servers,
-// because their deletion may have begun. After this time, either the deletion is visible or the new demand has
-// prevented it.
+// settleTime is how long the first request waits after a model was reported idle. The request waits even if the model
+// still has servers, because their deletion may have begun. After this time, either the deletion is visible or the new
+// demand has prevented it.
 const settleTime = time.Second
 
 // Request is an open request that keeps its model from scaling to zero until End is called.
@@ -38,7 +38,7 @@ func (all *Models) Begin(cluster string) *Request {
 }
 
 // Activate records demand for a backend cluster's model on behalf of a request that another model serves immediately.
-// That request is never reported as open.
+// Unlike with Begin, the request is never reported as open.
 func (all *Models) Activate(cluster string) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -53,9 +53,9 @@ func (all *Models) Activate(cluster string) {
 }
 
 func (m *model) begin(now time.Time) {
-	// Delay this request even if the model still has servers. That applies to a Released model (one whose servers may
-	// stop for a model swap) too, because the queue learns slightly later than this package that it must buffer the
-	// model's requests.
+	// Delay this request even if the model still has servers. This also applies to a Released model, whose servers may
+	// stop for a model swap. The queue must buffer such a model's requests, but it learns that slightly later than this
+	// package does.
 	if m.reported.State == demand.Idle || m.reported.Use == demand.Released {
 		m.serversStableAt = now.Add(settleTime)
 	}

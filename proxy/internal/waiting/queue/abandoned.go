@@ -27,7 +27,8 @@ func (all holders) abandoned() (n int) {
 	return n
 }
 
-// waitsForAbandonedWork reports whether a request would get a slot if the work for disconnected clients had ended.
+// waitsForAbandonedWork reports whether a request would get a slot if the servers had finished the requests whose
+// clients have disconnected.
 func (q *queue) waitsForAbandonedWork(t *Ticket) bool {
 	abandonedSlots := q.holders.abandoned()
 	for other := range q.clients.waiting {

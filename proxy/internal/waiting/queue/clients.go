@@ -10,7 +10,7 @@ import (
 )
 
 // maxIdleClients is how many clients without requests a queue can remember, in addition to an allowance that grows with
-// the active clients. Beyond that, it forgets the service of all idle clients.
+// the active clients. Beyond that, the queue forgets all idle clients and their past usage.
 const maxIdleClients = 1024
 
 type clientKey struct {
@@ -21,15 +21,15 @@ type clientKey struct {
 // client tracks the requests and the past usage of one client at one priority, for fair queuing.
 type client struct {
 	clientKey
-	// slots is how many slots the client occupies now. service is the slot-seconds that its finished requests have
-	// used.
+	// The slots field is how many slots the client occupies now. The service field is the slot-seconds that its
+	// finished requests have used.
 	slots   int
 	service float64
 	// promptBytes is the uncached size of the client's prompts that were admitted while prompt processing was the
 	// bottleneck. See prompts.go.
 	promptBytes int
-	// waiting lists the client's waiting tickets in order of arrival, and backlogs groups the same tickets by line.
-	// bytes is the memory that they use.
+	// waiting lists the client's waiting tickets in order of arrival. backlogs groups the same tickets by the line that
+	// they wait in. bytes is the memory that these tickets use.
 	waiting  list.List
 	backlogs []*backlog
 	bytes    int64
@@ -74,8 +74,8 @@ type clients struct {
 	byKey map[clientKey]*client
 	// active is the number of clients with running or waiting requests.
 	active int
-	// level is, for each priority, the service of the clients that are currently being served. A new or returning
-	// client starts at this level. It never decreases.
+	// level holds, for each priority, the client.service (used slot-seconds) of the clients that are currently being
+	// served. A new or returning client starts at this level. The level never decreases.
 	level map[int]float64
 	// promptBytesLevel is the starting value of client.promptBytes for new and returning clients, by priority.
 	promptBytesLevel map[int]int
@@ -132,7 +132,7 @@ func (all *clients) join(r *Request) *client {
 }
 
 // leave must be called when one of a client's requests ends. An idle client is remembered while other clients are
-// waiting. Otherwise it could reset its service by having no request for a moment.
+// waiting. Otherwise the client could reset its past usage (the service field) by having no request for a moment.
 func (all *clients) leave(c *client) {
 	if !c.isIdle() {
 		return
@@ -182,7 +182,8 @@ func (all *clients) finish(c *client, slots int, held time.Duration) {
 	c.service += service
 	c.reorder()
 	if c.isIdle() {
-		// Raise the level, or a steady stream of new clients would stay ahead of a client that has been served once.
+		// Raise the level of service at which new clients start. Otherwise a steady stream of new clients would stay
+		// ahead of a client that has been served once.
 		all.level[c.priority] += service / float64(all.active)
 	}
 }

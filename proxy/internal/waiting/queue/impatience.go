@@ -10,8 +10,8 @@ import "time"
 // completions, must not affect the others. So only long waits count: a wait is short if another request of the client
 // has been waiting more than twice as long.
 const (
-	// giveUpsToReverse is the margin by which a client's recently canceled long waits must outnumber its successful
-	// long waits before its requests are served newest first.
+	// giveUpsToReverse determines when a client's requests start to be served newest first. The client's recently
+	// canceled long waits must outnumber its successful long waits by this margin.
 	giveUpsToReverse = 5
 	// successesToRestore is how many consecutive successes return a client to oldest-first order. It is high because
 	// newest-first order itself lets most requests succeed, long before the overload has ended.
@@ -24,8 +24,8 @@ type impatience struct {
 	// giveUps is the number of canceled long waits minus the number of successful long waits. It is capped so that the
 	// past is soon forgotten. successes counts the successful requests since the last canceled long wait.
 	giveUps, successes int
-	// patience is the length of the client's last canceled long wait while its requests are served newest first, and 0
-	// otherwise.
+	// patience is how long the client waited in its last canceled long wait. It is 0 unless the client's requests are
+	// served newest first.
 	patience time.Duration
 	// steppedBack is true if stepBack has moved the client behind others since it last got a slot.
 	steppedBack bool
@@ -63,8 +63,9 @@ func (c *client) noteSuccess(waited time.Duration) {
 		c.giveUps = max(0, c.giveUps-1)
 	}
 	c.successes++
-	// Restore the order early for a short backlog, which would have been served by now. Its oldest requests would be
-	// canceled only because of the newest-first order, and would thereby keep that order in place.
+	// If the backlog is short, return to oldest-first order early, because that backlog would have been served by now.
+	// Its oldest requests would be canceled only because of the newest-first order, and those cancellations would keep
+	// that order in place.
 	if c.successes >= min(successesToRestore, c.waiting.Len()) {
 		c.patience = 0
 	}
@@ -72,8 +73,9 @@ func (c *client) noteSuccess(waited time.Duration) {
 
 // stepBack lets other clients go ahead of a client that has canceled its only request, and so has no newer request to
 // serve first. With many such clients, their retries would keep the queue so long that new requests are canceled too.
-// The canceled request's time therefore counts as service, which puts new clients ahead of the retry. It counts only
-// once until the client gets a slot, or an impatient client would never be served.
+// The canceled request's time is therefore added to c.service, as if the request had used a slot. That puts new clients
+// ahead of the retry. The time is added only once until the client gets a slot, because otherwise an impatient client
+// would never be served.
 func (c *client) stepBack(after time.Duration) {
 	if c.isIdle() && !c.steppedBack {
 		c.service += after.Seconds()

@@ -6,17 +6,18 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
 )
 
-// During a rollout, only some servers may know a request's model name. Such requests wait in separate lines, so that
-// they do not block requests for which another server has capacity.
+// During a rollout, only some servers may know a request's model name. Such requests wait separately from the others
+// (see the line type), so that they do not block requests for which another server has capacity.
 
-// restriction is the key of a line for requests that only some servers can serve: those servers, and whether the
-// requests need a slot.
+// restriction is the key of a line (a list of waiting requests) for requests that only some servers can serve. It
+// consists of those servers, and whether the requests need a slot.
 type restriction struct {
 	servers *modelrenames.Subset
 	slot    bool
 }
 
-// lineFor returns the line for a request that is not waiting for a particular server.
+// lineFor returns the waiting line that a request belongs in, for a request that is not waiting for a particular
+// server.
 func (q *queue) lineFor(t *Ticket) *line {
 	switch {
 	case t.buffering == behindLongPrompts:

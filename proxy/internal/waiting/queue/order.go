@@ -20,8 +20,8 @@ func byArrival(a, b *Ticket) int { return cmp.Compare(a.arrival, b.arrival) }
 
 func byDueTime(a, b *Ticket) int { return cmp.Or(a.due.Compare(b.due), byArrival(a, b)) }
 
-// byFreshness compares two requests of a client that is served newest first. A long prompt must let shorter prompts go
-// first in that order too, so it is treated as if it had arrived earlier.
+// byFreshness compares two requests of a client whose newest request is served first. Even in that order, a long prompt
+// must let shorter prompts go first. It is therefore treated as if it had arrived earlier, which moves it back.
 func byFreshness(a, b *Ticket) int {
 	return cmp.Or(a.freshness().Compare(b.freshness()), byArrival(a, b))
 }
@@ -31,8 +31,9 @@ func (t *Ticket) freshness() time.Time {
 	return arrived.Add(-t.yields)
 }
 
-// isWellBefore reports whether t is ahead of other by more than chance: it has a higher priority, its client has had
-// fewer prompt bytes processed while prompt windows are full, or its client occupies at least two fewer slots.
+// isWellBefore reports whether t is ahead of the other Ticket by more than chance. It compares three things in order. t
+// is ahead if it has a higher priority, if its client has had fewer prompt bytes processed while prompt windows are
+// full, or if its client occupies at least two fewer slots.
 func (t *Ticket) isWellBefore(other *Ticket) bool {
 	return cmp.Or(
 		cmp.Compare(other.Priority, t.Priority),
@@ -53,8 +54,8 @@ func earlier(a, b *Ticket) *Ticket {
 type line struct {
 	backlogs  ranking[*backlog]
 	sequences int
-	// uncached is the total uncached prompt size of the line's requests, in bytes. It is meaningful only for a line
-	// that belongs to a server.
+	// uncached is the total uncached prompt size of the requests in this line, in bytes. It is meaningful only if these
+	// requests wait for one particular server.
 	uncached int
 }
 
@@ -113,7 +114,8 @@ func (l *line) add(t *Ticket) {
 	heap.Push(&l.backlogs, t.backlog)
 }
 
-// leaveLine removes a request from its line, and releases any slots that a server was saving for it.
+// leaveLine removes a request from its line of waiting requests, and releases any slots that a server was saving for
+// it.
 func (t *Ticket) leaveLine() {
 	if t.chosen != nil && t.chosen.keptFor == t {
 		t.chosen.keptFor = nil

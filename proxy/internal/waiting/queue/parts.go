@@ -9,9 +9,9 @@ import (
 // unless its client has disconnected or is not reading.
 const nextPartTime = 50 * time.Millisecond
 
-// nextParts tracks the parts of prompt lists that are about to enter a queue. A list sends its next part only when the
-// previous part has started or ended. In that gap, lower-priority requests would take the free slots, and the list
-// would have to wait for them.
+// nextParts tracks the parts of split prompt lists that are about to enter a queue. A list sends its next part only
+// when the previous part has started or ended. Without this tracking, lower-priority requests would take the free slots
+// before that part arrives, and the list would have to wait for them.
 type nextParts []nextPart
 
 type nextPart struct {
@@ -21,8 +21,8 @@ type nextPart struct {
 	until   time.Time
 }
 
-// expectAfter records that another part of a list will follow t, which has just started or ended. It does nothing if t
-// has no later parts.
+// expectAfter is called when t, a part of a split prompt list, has just started or ended. It records that the list's
+// next part will follow, and does nothing if there are no later parts.
 func (all *nextParts) expectAfter(t *Ticket) {
 	if t.LaterSequences == 0 {
 		return
@@ -32,21 +32,22 @@ func (all *nextParts) expectAfter(t *Ticket) {
 	*all = append(*all, nextPart{client: t.client.clientKey, follows: t.arrival, until: now.Add(nextPartTime)})
 }
 
-// arrive stops expecting a part from t's client, on the assumption that t is that part. It is called when t starts to
-// run or to wait.
+// arrive is called when request t starts to run or to wait. If the next part of a prompt list is expected from t's
+// client, arrive assumes that t is that part, and stops expecting it.
 func (all *nextParts) arrive(t *Ticket) {
 	if i := slices.IndexFunc(*all, func(p nextPart) bool { return p.client == t.client.clientKey }); i >= 0 {
 		*all = slices.Delete(*all, i, i+1)
 	}
 }
 
-// comeBefore reports whether a part with a higher priority than t is expected.
+// comeBefore reports whether the queue expects a part of a prompt list that has a higher priority than t.
 func (all *nextParts) comeBefore(t *Ticket, now time.Time) bool {
 	return slices.ContainsFunc(*all, func(p nextPart) bool { return p.client.priority > t.Priority && now.Before(p.until) })
 }
 
-// HandOnRest stops counting a list's remaining sequences under this admitted part, because the next part is being sent
-// and accounts for them from now on. It can be called from any goroutine, and does nothing if t is nil.
+// HandOnRest is called on an admitted part of a prompt list when the list's next part is being sent. It stops counting
+// the list's remaining sequences under this Ticket, because the next part accounts for them from now on. It can be
+// called from any goroutine, and does nothing if t is nil.
 func (t *Ticket) HandOnRest() {
 	if t == nil {
 		return

@@ -10,15 +10,15 @@ import (
 )
 
 const (
-	// A request waits for the server that has its prompt cached for patiencePerByte per byte of prompt, up to
-	// maxPatience. The wait is thus proportional to the work that the cache saves.
+	// A request waits for the server that has its prompt cached. It waits patiencePerByte for each byte of the prompt,
+	// up to maxPatience. The wait is thus proportional to the work that the cache saves.
 	patiencePerByte = 250 * time.Microsecond
 	maxPatience     = 30 * time.Second
-	// maxPatienceBesideEmpty limits the wait for a cached prompt while another server is idle, and so can process the
-	// prompt without delaying other requests.
+	// maxPatienceBesideEmpty limits the wait for a cached prompt while another server is idle. The idle server can
+	// process the prompt without delaying other requests.
 	maxPatienceBesideEmpty = 1500 * time.Millisecond
-	// overtakenDivisor divides the wait for a cached prompt while other servers take requests that should come after
-	// the waiting request.
+	// overtakenDivisor is the factor by which a request's wait for the server with its cached prompt is shortened while
+	// it is being overtaken, that is, while other servers take requests that should come after it.
 	overtakenDivisor = 10
 )
 
@@ -38,7 +38,8 @@ func (q *queue) placeAll() {
 	}
 }
 
-// placeNext finds a server for a request that next has returned, or uses the server that it is already waiting for.
+// placeNext finds a server for a request that q.next has returned. If the request is already waiting for a particular
+// server, placeNext uses that server.
 func (q *queue) placeNext(t *Ticket) {
 	if t.chosen == nil {
 		q.place(t)
@@ -47,9 +48,9 @@ func (q *queue) placeNext(t *Ticket) {
 	}
 }
 
-// placeAheadOf places one request with a higher priority than t, which is about to be rejected, and reports whether it
-// did. While the next part of a list is expected, slots stay free although requests wait for them. admitAnywhere would
-// give such a slot to t, ahead of all those requests.
+// placeAheadOf is called when t is about to be rejected. It places one waiting request with a higher priority than t,
+// and reports whether it did. While the next part of a prompt list is expected, slots stay free although requests wait
+// for them. admitAnywhere would give such a slot to t, ahead of all those requests.
 func (q *queue) placeAheadOf(t *Ticket) bool {
 	if !q.isOpen() || !q.nextParts.comeBefore(t, q.slots.now) {
 		return false
@@ -88,8 +89,9 @@ func (q *queue) next() (first *Ticket) {
 	return first
 }
 
-// firstInLines iterates over each server's candidates for its next request, and sets v to the vacancy for the
-// candidate's priority. Computing a vacancy can scan all servers, so v is reused while the priority stays the same.
+// firstInLines iterates over the requests that could start next on each server. Before it yields a request, it sets v
+// to the vacancy for that request's priority. Computing a vacancy can scan all servers, so v is reused while the
+// priority stays the same.
 func (q *queue) firstInLines(v *vacancy) iter.Seq2[*server, *Ticket] {
 	return func(yield func(*server, *Ticket) bool) {
 		for _, s := range q.slots.servers {
@@ -116,7 +118,8 @@ func (q *queue) nextToChangeServer(competitor *Ticket) (first *Ticket) {
 		if t.tied || v.total <= 0 || v.fits(s, t) {
 			continue
 		}
-		// A single long response also makes a server look stalled, so the stall must outlast the request's patience.
+		// A single long response also makes a server look stalled. So the stall counts only if it has lasted longer
+		// than t.patience(), the time that the request may wait for this server.
 		hopeless := v.most(s) == 0 || q.Load.IsStalled(s.Server, q.slots.now.Add(-t.patience()))
 		leavesServerEmpty := competitor == nil && q.slots.now.Sub(t.chosenAt) >= maxPatienceBesideEmpty && v.fitsEmptyServer(t)
 		if !leavesServerEmpty && !t.wouldChangeServer(competitor, hopeless, q.slots.now) {
@@ -187,8 +190,8 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	// If a server has fewer slots than there are proxy Pods, identical prompts would pile up on one server and leave
 	// others idle.
 	serversAreShared := q.slots.capacity.PerServer >= len(q.slots.basis.advice.SlotClaims)
-	// The balancer tolerates an imbalance in proportion to the load. Counting the backlog as load keeps it from moving
-	// conversations sooner than it would without a queue.
+	// The higher the load, the more imbalance between servers the balancer tolerates. The backlog counts as load, so
+	// that the balancer does not move conversations to other servers sooner than it would without a queue.
 	backlog := q.waiting / len(q.slots.servers)
 
 	id, only := q.Servers.Choose(t.Affinity, func(id uint64) balancer.Offer {
@@ -230,8 +233,8 @@ func (q *queue) admitAnywhere(t *Ticket) bool {
 	return t.state == admitted
 }
 
-// dissolveLines moves the requests that wait for a particular server back to the general lines, so that their servers
-// are chosen again.
+// dissolveLines takes the requests that wait for a particular server, and returns them to the lines that are not tied
+// to a server, so that their servers are chosen again.
 func (q *queue) dissolveLines() {
 	for t := range q.clients.waiting {
 		if t.chosen != nil {

@@ -9,12 +9,12 @@ import (
 )
 
 // An engine that is busy processing prompts can have free slots and still make each request wait for all earlier
-// prompts. Each server therefore also has a window, which limits the prompts that it has not started, and takes no
-// request while that window is full. Package load maintains the windows.
+// prompts. Each server therefore also has a prompt window, which limits the prompts that the server has received but
+// not started. The server takes no request while its window is full. Package load maintains the windows.
 //
 // While a window is full, the next client within a priority is the one with the fewest prompt bytes processed. Ordering
-// by slots would starve a chat application, which occupies many slots while it generates responses, next to a job that
-// occupies few.
+// clients by slots would starve a chat application that competes with a job, because the chat application occupies many
+// slots while it generates responses and the job occupies few.
 
 // fullUpTo returns the highest priority for which a server's prompt window is full, or load.NoPriority. It checks a
 // decode server's own window too, because that server processes the prompts of requests that a prefill-decode pair
@@ -50,9 +50,9 @@ func (q *queue) uncachedAt(t *Ticket, s *server) int {
 	return q.Servers.Uncached(s.ID(), t.wholePrompt)
 }
 
-// windowWait estimates how long a server with a full prompt window needs to process the prompts in its lines. Such a
-// server has free slots, so the wait for a slot alone would make its lines look short, and later requests would
-// overtake them on other servers.
+// windowWait estimates how long a server with a full prompt window needs to process the prompts of the requests that
+// wait for it. Such a server has free slots. If only the wait for a slot counted, the wait for this server would look
+// short, and later requests would overtake its waiting requests on other servers.
 func (q *queue) windowWait(s *server, t *Ticket) time.Duration {
 	uncached := s.tied.uncached + s.preferring.uncached
 	if uncached == 0 || t.Priority > q.slots.fullUpTo(s) {
@@ -76,8 +76,9 @@ func (q *queue) chargePrompt(t *Ticket, s *server) {
 	}
 }
 
-// reviewWindows checks which prompt windows are full, tells package load which priorities wait for them, and resets the
-// clients' prompt charges once no window is full. It must be called after each attempt to admit waiting requests.
+// reviewWindows checks which servers' prompt windows are full, and tells package load which priorities are waiting for
+// space in them. Once no window is full, it resets the prompt bytes that count against each client. It must be called
+// after each attempt to admit waiting requests.
 func (q *queue) reviewWindows() {
 	if !q.promptsAreScarce && q.waiting == 0 && q.backlogUpTo == load.NoPriority {
 		return
@@ -102,8 +103,8 @@ func (q *queue) reviewWindows() {
 
 // charge adds size bytes of processed prompt to a client's total.
 func (all *clients) charge(c *client, size int) {
-	// The level also rises with each charge, or a steady stream of new clients would stay ahead of a client that has
-	// been served once.
+	// The starting value for new clients also rises with each charge. Otherwise a steady stream of new clients would
+	// stay ahead of a client that has been served once.
 	all.promptBytesLevel[c.priority] = max(all.promptBytesLevel[c.priority], c.promptBytes) + size/(all.active+1)
 	c.promptBytes += size
 	c.reorder()

@@ -16,15 +16,16 @@ const reviewInterval = 100 * time.Millisecond
 type queue struct {
 	Backend
 	all *Queues
-	// opens is the earliest time to admit requests, because a scale-down might delete the servers before then.
-	// activatedAt is when the model last scaled up from zero or down to zero.
+	// The opens field is the earliest time to admit requests, because a scale-down might delete the servers before
+	// then. activatedAt is when the model last scaled up from zero or down to zero.
 	opens, activatedAt time.Time
 
 	clients clients
 	// main holds the requests that wait for a slot on any server. slotless holds the requests that need no slot, and
 	// only wait for a cold start.
 	main, slotless line
-	// restricted replaces main and slotless for requests whose model name only some servers know.
+	// restricted holds the requests for a model name that only some servers know. These requests wait here instead of
+	// in the main and slotless fields.
 	restricted map[restriction]*line
 	buffer     buffer
 	// waiting and bytes are the number and the memory size of the waiting requests in all lines.
@@ -36,8 +37,8 @@ type queue struct {
 	holders   holders
 
 	slots slots
-	// promptsAreScarce is true while some server's prompt window is full. backlogUpTo is the priority that was last
-	// passed to load.Backend.NoteBacklog.
+	// promptsAreScarce is true while some server's prompt window (the limit on the prompt bytes that may wait in its
+	// engine) is full. backlogUpTo is the priority that was last passed to load.Backend.NoteBacklog.
 	promptsAreScarce bool
 	backlogUpTo      int
 	// usable is the list of usable servers from the last call to refreshServers. scratch is a reusable buffer for the
@@ -114,8 +115,9 @@ func (q *queue) needsSlots(t *Ticket) bool {
 	return t.Slot && slices.ContainsFunc(q.slots.servers, t.canUse)
 }
 
-// enter creates a request's Ticket. Unless the request has to wait for a cold start or in the prompt buffer, enter
-// admits it at once if it needs no slot, or if it fits on a server and no other request is waiting.
+// enter creates a request's Ticket. It admits the request at once in two cases: the request needs no slot, or it fits
+// on a server and no other request is waiting. Neither case applies to a request that has to wait for a cold start or
+// in the prompt buffer.
 func (q *queue) enter(r Request) *Ticket {
 	r.Sequences = max(1, r.Sequences)
 	q.tickets++
@@ -166,7 +168,7 @@ func (q *queue) add(t *Ticket) {
 	if !q.buffersPrompts() {
 		t.buffering = notBuffered // The configuration may have changed since Enter.
 	}
-	if q.ShortPromptsFirst && t.due.IsZero() { // After Yield, due is already set, so the request keeps its old position.
+	if q.ShortPromptsFirst && t.due.IsZero() { // If the request returns after Ticket.Yield, t.due is already set, so the request keeps its old position.
 		t.yields = q.yieldTime(t)
 		t.due = t.since.Add(t.yields)
 	}
@@ -184,7 +186,7 @@ func (q *queue) add(t *Ticket) {
 	}
 }
 
-// lineUp adds a waiting request to its line, counts it toward the limits, and starts its timeout.
+// lineUp adds a request to its line of waiting requests, counts it toward the queue's limits, and starts its timeout.
 func (q *queue) lineUp(t *Ticket) {
 	if t.Buffered() {
 		t.model = "" // A buffered request does not count toward the limit for cold starts.

@@ -60,8 +60,8 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 	q.drop(t)
 }
 
-// releaseIfDown rejects the waiting requests that another model can take, if this model is down. A frozen engine frees
-// no slot for as long as its clients wait.
+// releaseIfDown rejects the waiting requests that another model can take, if this model is down. They would otherwise
+// keep waiting, because a frozen engine frees no slot for as long as its clients wait.
 func (q *queue) releaseIfDown() {
 	if q.IsDown == nil || !q.IsDown() {
 		return
@@ -74,8 +74,8 @@ func (q *queue) releaseIfDown() {
 }
 
 // releaseToReadyAlternative rejects the requests that wait for this model's cold start if an alternative backend has
-// become ready first, so that they can go there. If the two models are swapped on the same GPUs, this model would not
-// start for as long as the alternative is in use.
+// become ready first, so that they can go to that backend. Waiting would not help if the two models are swapped on the
+// same GPUs, because this model would not start for as long as the alternative is in use.
 func (q *queue) releaseToReadyAlternative() {
 	if !q.isScaledToZero() {
 		return
@@ -114,14 +114,17 @@ func (q *queue) enforceLimits(t *Ticket) {
 	case !t.Buffered() && q.isOverfull():
 		q.shorten()
 	}
-	// All models share the next two limits. Buffered requests go to their servers first, so that they never cause a rejection.
+	// All models share the limits on bytes and on waiting requests. While either is exceeded, first send buffered
+	// requests to their servers, so that those requests never cause a rejection.
 	for all.bytes > all.maxBytes || all.hasTooManyWaiting() {
 		hasReleased := all.releaseAnyBuffered()
 		if !hasReleased {
 			break
 		}
 	}
-	// Reject from the largest user, so that a flood of requests cannot lock out another team, model or client.
+	// Reject a request from the largest model in the largest namespace, so that a flood of requests cannot lock out
+	// another team, model or client. The rejected request is the newest one of the largest client among those with the
+	// lowest priority.
 	for all.bytes > all.maxBytes {
 		largest := all.largest(q, func(q *queue) int64 { return q.bytes })
 		largest.refuse(largest.clients.withMostBytes().newest(), Full)

@@ -17,8 +17,8 @@ type Servers interface {
 	// Uncached returns the size of the part of a prompt that must be prefilled if the request gets its slots on the given server. With
 	// balancer.AnyServer, it returns the smallest size among all servers.
 	Uncached(id uint64, prompt *prefix.Prompt) int
-	// Choose returns the ID of the server for a request, or 0 if any server is fine. only is true if the request must
-	// go to that server, regardless of its Offer. Otherwise the server is one of those on offer.
+	// Choose returns the ID of the server for a request, or 0 if any server is fine. The second result is true if the
+	// request must go to that server, regardless of the server's Offer. Otherwise the server is one of those on offer.
 	Choose(a balancer.Affinity, offer func(id uint64) balancer.Offer) (id uint64, only bool)
 }
 
@@ -54,13 +54,14 @@ type server struct {
 	keptFor *Ticket
 }
 
-// firstInLines returns the candidates for the server's next request. Any of them can be nil.
+// firstInLines returns the requests that could start next on the server: s.keptFor, and the first request in each of
+// the server's two waiting lines. Any of them can be nil.
 func (s *server) firstInLines() [3]*Ticket {
 	return [...]*Ticket{s.keptFor, s.tied.first(), s.preferring.first()}
 }
 
-// isKeptFrom reports whether t must leave the server's free slots to the request that they are saved for. Only a higher
-// priority can take them.
+// isKeptFrom reports whether the server's free slots are being saved for another request, so that t cannot use them.
+// Only a request with a higher priority than that request can take them.
 func (s *server) isKeptFrom(t *Ticket) bool {
 	return s.keptFor != nil && s.keptFor != t && s.keptFor.Priority >= t.Priority
 }

@@ -26,8 +26,9 @@ const (
 	// maxBacklog is the remaining prefill time below which a server can receive its next long prompt. It is longer than
 	// reviewInterval, so the prompt arrives before the engine runs out of work.
 	maxBacklog = 400 * time.Millisecond
-	// A prompt yields to later prompts for its own prefill time, and for at most maxYield. Yielding for longer would lower the mean
-	// time to first token a little more, but would raise the 99th percentile by much more.
+	// A prompt lets later prompts go first for as long as its own prefill would take, but for at most maxYield.
+	// Yielding for longer would lower the mean time to first token a little more, but would raise the 99th percentile
+	// by much more.
 	maxYield = 10 * time.Second
 	// maxBuffering limits the time in the buffer, even during a long overload or if servers prefill several prompts at a time.
 	maxBuffering = 30 * time.Second
@@ -35,14 +36,14 @@ const (
 
 // buffer holds the requests that wait only for the servers to work through their prefill backlog.
 type buffer struct {
-	// long holds the long prompts. short holds short prompts, but only while a long prompt of a higher priority is
-	// buffered, which they must not overtake.
+	// The long field holds the long prompts. The short field holds short prompts, but only while a long prompt of a
+	// higher priority is buffered, because they must not overtake that prompt.
 	long, short line
 }
 
 func (b *buffer) isEmpty() bool { return b.long.isEmpty() && b.short.isEmpty() }
 
-// outranks reports whether a long prompt with a higher priority than t is buffered.
+// outranks reports whether the buffer holds a long prompt whose priority is higher than t's.
 func (b *buffer) outranks(t *Ticket) bool {
 	first := b.long.first()
 	return first != nil && first.Priority > t.Priority

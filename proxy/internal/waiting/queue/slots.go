@@ -18,17 +18,18 @@ type slots struct {
 	// against their slots.
 	servers  []*server
 	capacity *demand.Capacity
-	// prefill lists the usable prefill servers. They have no slots, but prompts count toward their windows instead of
-	// the decode servers' windows.
+	// prefill lists the usable prefill servers. They have no slots. However, a prompt counts toward the prompt window
+	// of a prefill server instead of a decode server.
 	prefill []*load.Server
 	// followsEngines is true if each server's slot count comes from its engine. sizeChanges is the value of
-	// load.Backend.SizeChanges that capacity reflects.
+	// load.Backend.SizeChanges on which the capacity field is based.
 	followsEngines bool
 	sizeChanges    uint64
 	// moved counts, by server ID, the slots that retried requests have brought to each server.
 	moved map[uint64]int
 
-	// shares (by priority) and firstChoice are computed on demand, and cached until basis changes.
+	// The fields shares (keyed by priority) and firstChoice are computed on demand. They are cached until their inputs,
+	// which the basis field holds, change.
 	basis       shareInputs
 	shares      map[int]*demand.Share
 	firstChoice []int

@@ -26,11 +26,11 @@ type Request struct {
 	// TextSize is the size of the request's prompt in bytes. If Prompt is set, TextSize approximates the work that a
 	// cache hit saves.
 	TextSize int
-	// Overflows is true if the request can fall back to another model, or has fallen back from one. Users ask for such
-	// overflow by configuring a short queue. A full queue therefore does not push the request into a server that is
-	// busy with prompts, where all other clients would wait behind it.
+	// Overflows is true if the request can fall back to another model, or has come from another model as a fallback.
+	// Users ask for such overflow by configuring a short queue. A full queue therefore does not push the request into a
+	// server that is busy with prompts, where all other clients would wait behind it.
 	Overflows bool
-	// MinTimeout applies instead of the queue's timeout if that timeout is shorter.
+	// MinTimeout is a lower bound for the queue's timeout for this request.
 	MinTimeout time.Duration
 	// LeavesIfDown is true if the request should go to another model when this model goes down during the wait.
 	LeavesIfDown bool
@@ -91,8 +91,8 @@ type Ticket struct {
 type wait struct {
 	size  int64
 	model string
-	// yields is how long the request lets shorter prompts go first, and due is when that time ends. Lines are sorted by due, which
-	// is zero unless the backend sends short prompts first.
+	// The yields field is how long the request lets shorter prompts go first, and the due field is when that time ends.
+	// Waiting requests are sorted by their due time, which is zero unless the backend sends short prompts first.
 	yields time.Duration
 	due    time.Time
 	// chosenAt is when the request began to wait for its chosen server.

@@ -7,8 +7,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// maxWaitForHigher is how long a server that saves its slots for a request also waits for the slots that higher
-// priorities occupy.
+// maxWaitForHigher is how long a request for which a server keeps its slots also waits for the slots that
+// higher-priority requests occupy there. After that time, the request can start without those slots.
 const maxWaitForHigher = 10 * time.Second
 
 // vacancy is a snapshot of the slots that are free for one priority. It is valid until a request starts or ends.
@@ -61,8 +61,8 @@ func (v *vacancy) keptOutsideReserve() (kept int) {
 }
 
 // freeAfterRetries returns the number of free slots on all servers, minus one for each slot by which retries overfill a
-// server. A retry does not wait in the queue again, so a server that fails requests immediately would otherwise move
-// the whole queue onto the other servers.
+// server. The subtraction is needed because a retry does not wait in the queue again. Without it, a server that fails
+// requests immediately would move the whole queue onto the other servers.
 func (v *vacancy) freeAfterRetries() (free int) {
 	for _, s := range v.all.servers {
 		left := v.shareOn(s).Slots - s.Slots()
@@ -122,8 +122,8 @@ func (v *vacancy) freestOf(t *Ticket, accept func(*server) bool) (best *server) 
 	return best
 }
 
-// fits reports whether a request can start on a server. A request with more sequences than the slots that it may use
-// there needs all of those slots.
+// fits reports whether a request can start on a server. If the request's sequences outnumber the slots that it may use
+// on that server, it needs all of those slots.
 func (v *vacancy) fits(s *server, t *Ticket) bool {
 	if !t.canUse(s) {
 		return false
@@ -135,8 +135,8 @@ func (v *vacancy) fits(s *server, t *Ticket) bool {
 		return s.Slots() == 0 && v.hasNoOtherServer(s, t) && v.freestOf(t, func(*server) bool { return true }) != nil
 	}
 	if s.keptFor == t && v.all.now.Sub(t.chosenAt) >= maxWaitForHigher {
-		// Otherwise a trickle of higher-priority requests would keep the server nearly idle, and this request waiting,
-		// forever.
+		// Stop waiting for the slots that higher-priority requests occupy. Otherwise a trickle of such requests would
+		// keep the server nearly idle, and this request would wait forever.
 		most = min(most, v.shareOn(s).Slots-v.all.load.SlotsAbove(s.Server, t.Priority))
 	}
 	return v.free(s, t) >= max(1, min(t.Sequences, most))

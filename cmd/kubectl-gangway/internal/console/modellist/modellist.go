@@ -37,8 +37,8 @@ type Model struct {
 	GPUsOfReplica int64
 	// ExtraGPUs is the number of GPUs of Pods beyond the spec's replicas, such as a rollout's surge Pods.
 	ExtraGPUs int64
-	// Meter is the name under which Gateways report the model's traffic. It is empty if that name refers to a model of
-	// the other kind with the same namespace and name.
+	// Meter is the name under which Gateways report the model's traffic. It is empty if a ModelServing and a
+	// VLLMService have the same namespace and name, and this one has no address. See separateNamesakes.
 	Meter string
 }
 

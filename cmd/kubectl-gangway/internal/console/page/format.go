@@ -69,7 +69,7 @@ func percentOf(part, whole float64) string {
 	return fmt.Sprintf("%.2f%%", 100*min(part/whole, 1))
 }
 
-// roughPercent formats part/whole as a percentage without decimals, which would change with every refresh.
+// roughPercent formats part/whole as a percentage. It omits decimals, because they would change with every refresh.
 func roughPercent(part, whole float64) string {
 	if whole == 0 {
 		return none

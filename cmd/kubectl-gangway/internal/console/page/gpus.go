@@ -127,8 +127,8 @@ func (u GPUs) View(frame Frame) View {
 	return View{Tab: "gpus", Title: "GPUs", template: "gpus.html", values: out}
 }
 
-// gpusHeadline returns the page's headline, such as "3 of 16 GPUs free". It counts only whole GPUs, because parts of
-// GPUs cannot be added to them.
+// gpusHeadline returns the page's headline, such as "3 of 16 GPUs free". It counts only whole GPUs, because a sum of
+// whole and partial GPUs would be meaningless.
 func gpusHeadline(c allocation.Report) string {
 	var free, total int64
 	for _, pool := range c.Pools {

@@ -140,8 +140,8 @@ func (m Model) gaps(frame Frame) (gaps []string) {
 }
 
 func findingOf(f explain.Finding, now time.Time) finding {
-	// Why is copied because the view shortens its entries, and all browser tabs share the inspection that contains the
-	// finding.
+	// Copy the Why field, because the view shortens its entries, and all browser tabs share the inspection that
+	// contains the finding.
 	out := finding{Heading: diagnosis.Heading(f), State: f.State, Why: slices.Clone(f.Why), Advice: f.Advice}
 	for _, step := range f.Next {
 		out.Next = append(out.Next, diagnosis.Step(step, now))

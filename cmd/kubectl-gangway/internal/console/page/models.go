@@ -117,7 +117,7 @@ func (v Models) View(frame Frame) View {
 	out.Clients = clientRows(v.Traffic, func(string) bool { return true })
 	title := "Models"
 	if out.Tone == modellist.Failing {
-		title = fmt.Sprintf("(%d) Models", out.Counts[0].N) // The count is visible in a background tab.
+		title = fmt.Sprintf("(%d) Models", out.Counts[0].N) // Put the count into the title, so that it is visible even in a background browser tab.
 	}
 	if f, isDown := v.stoppedOperator(); isDown {
 		title, out.Tone, out.Headline = "(!) Models", modellist.Failing, "Gangway is not running, so these states may be out of date"

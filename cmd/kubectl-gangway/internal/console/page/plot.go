@@ -56,7 +56,7 @@ func drawPlot(from, to time.Time, minTop float64, series ...[]plotPoint) plot {
 					path = fmt.Appendf(path, " %d,%d", x(point), y(point))
 				}
 			}
-			fmt.Fprintf(&line, "M%sh0", path[1:]) // With round line caps, h0 makes a single point visible.
+			fmt.Fprintf(&line, "M%sh0", path[1:]) // The SVG command h0 draws a line of length zero, which makes a single point visible because the line caps are round.
 			fmt.Fprintf(&area, "M%d,%d%sV%dZ", x(run[0]), plotHeight, path, plotHeight)
 		}
 		p.Curves = append(p.Curves, curve{line.String(), area.String()})

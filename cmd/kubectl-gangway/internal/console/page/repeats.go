@@ -12,8 +12,9 @@ import (
 // be read alone. The model's page shows them side by side, so this file removes the repetition: a cause appears in the
 // finding about the object that it concerns, and is left out of all other texts.
 
-// withoutQuotes replaces each quotation of one of the sentences in text with an ellipsis. It recognizes a quotation by
-// the colon or semicolon that Gangway uses to join it to the surrounding message.
+// withoutQuotes finds the places where text quotes one of the given sentences, and replaces each quotation with an
+// ellipsis. It recognizes a quotation by the colon or semicolon that Gangway uses to join it to the surrounding
+// message.
 func withoutQuotes(text string, sentences []string) string {
 	for _, sentence := range sentences {
 		if sentence == "" || sentence == text || !strings.Contains(text, sentence) {
@@ -25,7 +26,8 @@ func withoutQuotes(text string, sentences []string) string {
 	return text
 }
 
-// unlessShown returns text, or "" if text quotes, or is part of, one of the sentences that the page already shows.
+// unlessShown returns the text argument, or "" if that text repeats one of the sentences that the page already shows.
+// The text repeats a sentence if it quotes the sentence or is part of it.
 func unlessShown(text string, shown []string) string {
 	hasText := func(sentence string) bool { return strings.Contains(sentence, text) }
 	if slices.ContainsFunc(shown, hasText) || withoutQuotes(text, shown) != text {

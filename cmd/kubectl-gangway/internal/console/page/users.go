@@ -29,8 +29,8 @@ func (c Client) usersURL(month time.Time) string {
 	return UsersPath + "?" + url.Values{"month": {month.Format(MonthLayout)}, "gateway": {c.Gateway}, "policy": {c.Policy}, "client": {c.Name}}.Encode()
 }
 
-// Users holds the data for the page that shows one client's usage in a month, by user. Sums.ByClient contains the users
-// of all clients of the client's Gateway.
+// Users holds the data for the page that shows one client's usage in a month, by user. Sums.ByClient is not limited to
+// that client: it contains the users of all clients on the same Gateway.
 type Users struct {
 	Usage
 	Client Client

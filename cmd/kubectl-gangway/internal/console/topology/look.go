@@ -8,7 +8,7 @@ import (
 // Look is the state that a square in the diagram shows. Each Look has its own symbol as well as its own colour.
 type Look int
 
-// These are the looks, ordered from the least to the most attention that they need.
+// These are the values of Look, ordered from the state that needs the least attention to the state that needs the most.
 const (
 	Ready Look = iota
 	Earlier

@@ -24,7 +24,7 @@ const (
 
 // Diagram is the layout of a model's ServingGroups, roles and Pods.
 type Diagram struct {
-	// Legend counts the Pods by their look, and Total is the number of Pods.
+	// Legend counts the Pods by their Look, the state that a square shows. Total is the number of Pods.
 	Legend []Square
 	Total  int
 	Cards  []Card

@@ -28,8 +28,8 @@ type collection struct {
 	// sorted caches the objects in order of namespace and name. It is reset to nil on every change.
 	sorted  []client.Object
 	version string
-	// unreadable is the error that explains why there are no objects, and interrupted is the error that explains why
-	// they may be stale.
+	// The unreadable error explains why there are no objects. The interrupted error explains why the objects may be
+	// stale.
 	unreadable, interrupted error
 }
 

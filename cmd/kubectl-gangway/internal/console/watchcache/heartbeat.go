@@ -38,8 +38,8 @@ func (h *Heartbeat) Now() time.Time {
 	return time.Now()
 }
 
-// Run calls ping periodically until ctx is canceled. It reports an outage for as long as ping fails, or interruption
-// returns an error on consecutive checks.
+// Run calls ping periodically until ctx is canceled. It reports an outage for as long as ping fails, or the
+// interruption function returns an error on consecutive checks.
 func (h *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, interruption func() error) {
 	current, wasInterrupted := time.Now(), false
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
@@ -53,7 +53,7 @@ func (h *Heartbeat) Run(ctx context.Context, ping func(context.Context) error, i
 		isFirstInterruption := interrupted != nil && !wasInterrupted
 		wasInterrupted = interrupted != nil
 		if err == nil && isFirstInterruption {
-			return // A watch usually resumes at its next attempt.
+			return // Do not report an outage yet, because a watch usually resumes at its next attempt.
 		}
 		err = cmp.Or(err, interrupted)
 		if err != nil {

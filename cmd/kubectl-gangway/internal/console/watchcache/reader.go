@@ -109,8 +109,9 @@ func (r *Reader) list(ctx context.Context, list client.ObjectList, isSlim bool, 
 	return meta.SetList(list, items)
 }
 
-// collection returns a collection that contains the objects of scope s. It reuses a watch across all namespaces if one
-// has already listed them, and starts a new watch only if there is none for s either.
+// collection returns a collection that contains the objects of scope s. It prefers an existing watch across all
+// namespaces that has already listed the objects, and then an existing watch for s. If there is neither, it starts a
+// new watch.
 func (r *Reader) collection(s scope) *collection {
 	r.mu.Lock()
 	defer r.mu.Unlock()

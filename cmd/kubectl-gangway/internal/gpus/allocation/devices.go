@@ -106,7 +106,7 @@ func groupDevices(resources *capacity.DRA, node string, idle map[modelinfo.ID]bo
 	groups = map[Type]*deviceGroup{}
 	groupOf := func(d *dra.Device) *deviceGroup {
 		t := typeOfDevice(d)
-		if t.Product == "" { // Only a ResourceSlice names the product, so assume that a withdrawn device matches the node's other devices.
+		if t.Product == "" { // A device's product name is available only from a ResourceSlice. For a device that has been withdrawn from its ResourceSlice, assume the same product as the node's other devices.
 			t = typeOfSibling(d, resources.Devices().OnNode(node))
 		}
 		if groups[t] == nil {
@@ -149,8 +149,8 @@ func hasDevice(all []*dra.Device, d *dra.Device) bool {
 	return slices.ContainsFunc(all, func(other *dra.Device) bool { return other.ID == d.ID })
 }
 
-// deviceGaps reports missing DRA permissions only if the cluster may use DRA. Elsewhere, most users lack
-// these permissions and do not need them.
+// deviceGaps returns messages about the DRA permissions that the user lacks, but only if the cluster may use DRA. In
+// other clusters, most users lack these permissions and do not need them.
 func deviceGaps(in Input, hasGPUs bool) []string {
 	usesClaims := func(pod corev1.Pod) bool { return podstate.UsesClaims(&pod) }
 	switch catalog := in.DRA.Devices(); {

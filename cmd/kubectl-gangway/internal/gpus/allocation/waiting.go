@@ -76,8 +76,8 @@ func (w Waiter) Age(now time.Time) string {
 	return duration.HumanDuration(max(now.Sub(w.Since.Time), 0))
 }
 
-// Needs describes everything that the workload is waiting for: Need, together with the number of gangs and the GPU
-// products.
+// Needs describes everything that the workload is waiting for. It combines the Need field with the number of gangs and
+// the GPU products.
 func (w Waiter) Needs() string {
 	text := w.Need
 	if w.Gangs > 1 {
@@ -158,8 +158,8 @@ func newWaiter(dra *capacity.DRA, owner modelinfo.ID, reason string, pods []*cor
 	return w
 }
 
-// plus merges w with others, a Waiter whose gangs have the same need, and keeps the earlier start time. others may be
-// the zero Waiter.
+// plus merges w with another Waiter whose gangs have the same Need, and keeps the earlier start time. The others
+// argument may be the zero Waiter.
 func (w Waiter) plus(others Waiter) Waiter {
 	w.Gangs += others.Gangs
 	for resource, gpus := range others.GPUs {

@@ -72,7 +72,7 @@ func (f folder) readSizes(r *Repository) error {
 	return nil
 }
 
-// dropIncompleteShards removes each set of weight shards that is incomplete from files, so that its size is not
+// dropIncompleteShards removes each incomplete set of weight shards from the files map, so that the set's size is not
 // mistaken for the size of all the weights.
 func dropIncompleteShards(files map[string]int64) {
 	sets := map[[3]string][]string{}

@@ -135,8 +135,8 @@ func readSpec(ctx context.Context, from client.Reader, kind string, key client.O
 	return nil
 }
 
-// decode converts the object's field at path, and stores the result in the value that into points to. A missing field
-// is not an error.
+// decode converts the object's field at path, and stores the result through the into pointer. A missing field is not an
+// error.
 func decode(object *unstructured.Unstructured, into any, path ...string) error {
 	fields, _, err := unstructured.NestedMap(object.Object, path...)
 	if err != nil {

@@ -45,8 +45,8 @@ func (c *Choices) namesModelTwice() bool {
 	return !c.Source.IsOwn() && slices.ContainsFunc(engine.OtherRepositories(c.userFlags.Arguments()), isModel)
 }
 
-// provideAdditional lets the engine download the repositories in the user's flags that Gangway does not download for
-// it. It adds notes about the drawbacks, and about a flag that would hide a downloaded draft model.
+// provideAdditional lets the engine download the repositories that the user's flags refer to, unless Gangway downloads
+// them. It adds notes about the drawbacks, and about a flag that would hide a downloaded draft model from the engine.
 func (c *Choices) provideAdditional() {
 	switch downloads := c.downloadsOfEngine(); {
 	case c.namesModelTwice() && !c.hasEnv(OfflineVariable):
@@ -55,7 +55,7 @@ func (c *Choices) provideAdditional() {
 			"replace that name with $(MODEL_PATH), in single quotes")
 	case len(downloads) > 0 && !c.hasEnv(OfflineVariable):
 		c.setEnv(OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
-		if c.Source.IsOwn() { // Otherwise these are names that were not found on the Hub, and each already has a note.
+		if c.Source.IsOwn() { // For other sources, these are names that were not found on the Hugging Face Hub, and each already has a note.
 			c.note("the engine downloads %s at every startup, without a token, so it needs the Hugging Face Hub even after a crash; "+
 				"put a gated repository on a volume, and specify its path", words.Join(downloads))
 		}

@@ -71,7 +71,7 @@ func (e Existing) sizedFor() int {
 		return int(mib)
 	}
 	required := map[string]string{}
-	if terms := affinityOf(e.pod()); len(terms) > 0 { // The first term selects the smallest GPUs.
+	if terms := affinityOf(e.pod()); len(terms) > 0 { // The first node affinity term selects the smallest GPUs.
 		for _, r := range terms[0] {
 			if isEquality(r) {
 				required[r.Key] = r.Values[0]
@@ -105,7 +105,7 @@ func Repeat(m *model.Model, cluster Cluster, desired Options, e Existing) iter.S
 	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
 	isOldRelease := e.Annotations[AnnotationSizedFor] == ""
 	var attempts []sizing.Earlier
-	if isOldRelease { // A cloud provider's labels do not reveal the exact amount, so first try the current amount.
+	if isOldRelease { // A cloud provider's labels do not reveal the exact amount of GPU memory, so first try the current amount.
 		attempts = append(attempts, sizing.Earlier{IsOldRelease: true})
 	}
 	for _, gpuType := range hardware.TypesWith(mib, cluster.Nodes) {

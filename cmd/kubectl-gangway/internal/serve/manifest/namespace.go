@@ -14,7 +14,7 @@ func allowsHost(cluster Cluster, desired Options) bool {
 }
 
 // fitNamespace adapts the Pods to the namespace's Pod Security level. It also lowers any resource request that exceeds
-// its value in --limits, which a quota or a LimitRange may require the user to set.
+// the resource's limit in --limits. A quota or a LimitRange may require the user to set such limits.
 func (c *Choices) fitNamespace(cluster Cluster) {
 	c.Restricted, c.User = c.Restricted || cluster.NamespaceLabels[enforcedLevel] == "restricted", cluster.User
 	if c.Restricted && c.Layout.Pool.Vendor() == sizing.AMD {

@@ -54,8 +54,8 @@ func (c *Choices) chooseNetwork() error {
 		return nil
 	}
 	// A model's Pods talk to each other by IP address, over plain HTTP and gRPC, and httpx does not support IP ranges
-	// in NO_PROXY. So the Pods get HTTP_PROXY only if they need it, and do not get the lowercase variables, which are
-	// the ones that gRPC reads.
+	// in NO_PROXY. So the Pods get HTTP_PROXY only if they need it. They do not get the lowercase proxy variables,
+	// because gRPC reads those.
 	c.setEnv(ProxyVariable, c.Network.Proxy, "If the download's Secret has this key, that value takes precedence and can include a password.")
 	if c.Source.IsBucket() || engineCallsHub {
 		c.Env = c.withProxyPassword(c.Env) // The engine itself connects through the proxy, so it needs the password too.

@@ -85,7 +85,7 @@ func (c *Choices) ReplicaRequests() corev1.ResourceList {
 }
 
 // DescribeQuota describes the queue's scarcest resource for the model: how much of it one replica needs, and the quota
-// in each of the model's flavors. used is quota that does not count as available.
+// in each of the model's flavors. The used argument is quota that does not count as available.
 func (c *Choices) DescribeQuota(used kueueflavors.Usage) string {
 	requests, assigned := c.ReplicaRequests(), c.Hardware.Assigned
 	replicas := func(name corev1.ResourceName) int {

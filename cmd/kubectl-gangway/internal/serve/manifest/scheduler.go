@@ -30,8 +30,8 @@ func (c *Choices) volcanoCanSchedule(cluster Cluster) bool {
 	if !c.Layout.Pool.UsesDRA() || cluster.VolcanoIgnoresClaims == "" {
 		return true
 	}
-	// If the problem is not certain, an existing model that uses Volcano with DRA keeps Volcano, because switching the
-	// scheduler would drop its gang scheduling.
+	// If it is not certain that Volcano ignores DRA claims, an existing model that uses Volcano with DRA keeps Volcano,
+	// because switching the scheduler would drop its gang scheduling.
 	return !cluster.IsVolcanoCertain && c.existingMechanism() == sizing.DRA && c.existing.Spec.SchedulerName == podmeta.SchedulerVolcano
 }
 

@@ -129,7 +129,8 @@ func (c *Choices) noteMissingDraftFlags(flags engine.Draft) {
 			c.noteLikelyFailure(fmt.Sprintf("the method %s needs a draft model, but the flags name none", flags.MethodName), "add one that was trained for "+m.Model)
 		}
 	case engine.MethodMTP:
-		// For the excluded model types, vLLM assumes that MTP layers exist without reading their count.
+		// For the model types in the IsOfType call below, vLLM assumes that MTP layers exist without reading their
+		// count.
 		if m.Draft == nil && (flags.Model == "" || c.IsModelItself(flags.Model, m)) && m.Shape.IsKnown() && m.Shape.MTPLayers == 0 &&
 			!m.IsOfType("mimo_v2*", "longcat*", "step*", "minimax_m3*", "dots3*") {
 			c.noteLikelyFailure("the configuration of "+m.Model+" lists no layers for multi-token prediction (MTP)",

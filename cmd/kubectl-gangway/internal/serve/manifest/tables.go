@@ -11,8 +11,8 @@ import (
 const tablesFlag = "--engram-config"
 
 // placeTables returns how many bytes of the model's n-gram tables stay off the GPUs, and how many are kept in host
-// memory. If their size is a guess, or the model does not run on the pinned vLLM's own implementation, offloaded tables
-// are still counted against GPU memory too.
+// memory. Offloaded tables still count against GPU memory in two cases: if their size is a guess, and if the model does
+// not run on the pinned vLLM's own implementation.
 func (c *Choices) placeTables() (offGPUs, onHost float64) {
 	tables, settings := c.Model.Tables, c.userFlags.Object(tablesFlag)
 	if !tables.IsGuess && c.runsPinnedVLLM() {

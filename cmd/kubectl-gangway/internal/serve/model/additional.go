@@ -59,7 +59,7 @@ func (m *Model) add(a Additional) error {
 	switch {
 	case first.Model != a.Model:
 		return fmt.Errorf("%s is also specified as %s: use one spelling", a.Model, first.Model)
-	case !slices.Contains([]string{"", "main", first.Revision}, a.Revision): // A Pod's download cache contains only the branch main and the revision of the first use.
+	case !slices.Contains([]string{"", "main", first.Revision}, a.Revision): // A Pod's download cache contains only the "main" branch and the revision with which the repository was first specified.
 		return fmt.Errorf("%s is specified with two revisions, but is downloaded only once: remove the flag with the revision %+.100q", a.Model, a.Revision)
 	case first.Include != nil:
 		isIncluded := func(pattern string) bool { return slices.Contains(first.Include, pattern) }

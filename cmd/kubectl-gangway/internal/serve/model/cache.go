@@ -71,8 +71,9 @@ func (s Shape) Cache(tensorSize int, p Precision) Cache {
 	return c
 }
 
-// Cache returns the KV cache layout on each GPU, including what speculative decoding adds. The draft model's layers take their
-// blocks from the same pool as the model's layers, so they also change the size of the groups.
+// Cache returns the KV cache layout on each GPU, including what speculative decoding adds. The draft model's layers
+// take their blocks from the same pool as the model's layers, so they also change how many layers share a block (see
+// GroupSize).
 func (m *Model) Cache(tensorSize int, p Precision) Cache {
 	s, speculation := m.Shape, m.Speculation
 	s.state.steps += float64(speculation.Tokens) // A convolution must be able to roll back to any of the proposed tokens.
@@ -90,7 +91,7 @@ func (m *Model) Cache(tensorSize int, p Precision) Cache {
 // DraftCache returns the KV cache layout for the draft model alone. It is empty if the draft model's layers are unknown.
 func (m *Model) DraftCache(tensorSize int, p Precision) Cache {
 	d := m.Draft
-	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // MTP layers either count as the model's own layers, or read its cache.
+	if d == nil || !d.Shape.IsKnown() || d.Method == engine.MethodMTP { // Multi-token prediction (MTP) layers either count as the model's own layers, or read the model's cache.
 		return Cache{}
 	}
 	if d.IsUndivided {

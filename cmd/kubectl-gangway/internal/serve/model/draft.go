@@ -111,7 +111,8 @@ func targetOf(config gjson.Result, s Shape) Target {
 	if verifier := config.Get("speculators_config.verifier.name_or_path").Str; download.IsHubName(verifier) {
 		t.Model = verifier
 	}
-	// The first two lists number the embeddings as layer 0, while the other two number the first layer as 0.
+	// In the lists under the first two keys, layer 0 is the embeddings. Under the other two keys, layer 0 is the first
+	// layer after the embeddings.
 	for key, offset := range map[string]int{
 		"eagle_aux_hidden_state_layer_ids": 0, "aux_hidden_state_layer_ids": 0, "dflash_config.target_layer_ids": 1, "target_layer_ids": 1,
 	} {

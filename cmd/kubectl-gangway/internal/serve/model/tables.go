@@ -20,8 +20,8 @@ type Tables struct {
 // fourBitBytes is the size of a 4-bit value in bytes, including the overhead of the scales.
 const fourBitBytes = 4.5 / 8
 
-// tablesOf describes a model's n-gram embedding tables. weightBytes is the size of all weights, half of which is
-// assumed to be tables if their size is unknown.
+// tablesOf describes a model's n-gram embedding tables. weightBytes is the size of all weights. If the size of the
+// tables is unknown, they are assumed to take half of weightBytes.
 func tablesOf(config gjson.Result, weightBytes float64) Tables {
 	text := languageModel(config)
 	hasLayers := number(text, "engram_layer_ids.#", "ple_layer_ids.#") > 0

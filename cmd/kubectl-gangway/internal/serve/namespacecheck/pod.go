@@ -43,9 +43,9 @@ func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *w
 }
 
 // adjustForLimitRanges uses dry runs to give the download container the resources that the manager would choose to
-// satisfy the LimitRanges. A quota error means that the Pod has passed them, because the API server checks quotas last.
-// After any other error, for example if the user may not create Pods, the disk space for the weights is unknown and is
-// omitted.
+// satisfy the LimitRanges. A quota error means that the Pod has passed the LimitRanges, because the API server checks
+// quotas last. After any other error, for example if the user may not create Pods, the disk space for the weights is
+// unknown and is omitted.
 func adjustForLimitRanges(ctx context.Context, dryRun client.Client, pod *corev1.Pod) {
 	err := initcontainer.UntilAdmitted(pod, func(pod *corev1.Pod) error { return dryRun.Create(ctx, pod.DeepCopy()) })
 	if err != nil && !capacity.IsQuotaRefusal(err.Error()) {

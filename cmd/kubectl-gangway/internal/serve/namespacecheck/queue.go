@@ -12,9 +12,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 )
 
-// QueueWarnings returns the webhook's warnings about a model's Kueue queue, by creating the model in a dry run. Only
-// the manager knows whether it submits Pods to Kueue, and it does not repeat its warnings for an unchanged model. c
-// must be a client for config.
+// QueueWarnings returns the webhook's warnings about a model's Kueue queue. It asks the webhook because only the
+// manager knows whether it submits Pods to Kueue. It creates the model in a dry run, because the webhook does not
+// repeat its warnings for an unchanged model. c must be a client for config.
 func QueueWarnings(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
 	return QueueWarningsOf(config, c, func(dryRun client.Client) error { return dryRunModel(ctx, dryRun, Change{Model: ms.DeepCopy()}) })
 }

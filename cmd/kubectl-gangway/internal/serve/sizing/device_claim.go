@@ -175,10 +175,10 @@ func existenceCheck(inClass []*dra.Device, parent, field string, lacksField func
 	return fmt.Sprintf("%q in %s%s", field, parent, and)
 }
 
-// withoutObstacles works out how to exclude the matched nodes that have an Obstacle, also run a device plugin, or are
-// in MIG mode. It prefers excluding by driver version to excluding by labels, because the claim's selector then also
-// covers nodes that are added later. oldDriver is the newest major driver version to exclude, or 0, and term excludes
-// the remaining nodes by label.
+// withoutObstacles works out how to exclude each matched node that has an Obstacle, that also runs a device plugin, or
+// that is in MIG mode. It prefers excluding by driver version to excluding by labels, because the claim's selector then
+// also covers nodes that are added later. oldDriver is the newest major driver version to exclude, or 0. The returned
+// node selector term excludes the remaining nodes by label.
 func (f nodeFinder) withoutObstacles(p Pool, matched []offer) (oldDriver int, term gpulabels.Term) {
 	pool := &nodeKind{}
 	for _, k := range p.kinds {

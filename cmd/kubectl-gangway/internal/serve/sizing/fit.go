@@ -55,8 +55,8 @@ type Constraints struct {
 	Replicas int
 }
 
-// Fit returns the smallest of the most suitable layouts that fit the model. If the user has set the number of GPUs, Fit
-// returns a layout even if the model does not fit, because engine flags can save memory.
+// Fit returns a layout that fits the model. Among the most suitable layouts, it chooses the smallest. If the user has
+// set the number of GPUs, Fit returns a layout even if the model does not fit, because engine flags can save memory.
 func Fit(m *model.Model, pools []Pool, constraints Constraints) (Layout, error) {
 	candidates := layouts(m, pools, constraints)
 	if len(candidates) == 0 && constraints.ExpertParallel {
@@ -123,8 +123,8 @@ func layouts(m *model.Model, pools []Pool, constraints Constraints) (all []Layou
 		for nodes := 1; nodes <= pool.Nodes; nodes++ {
 			for each := 1; each <= pool.GPUsPerNode; each++ {
 				// Unless the user has set the number of GPUs or nodes, a multi-node replica uses whole nodes. Unless
-				// the user has set the number of GPUs, a part of a node must be a power of two, because other counts
-				// would leave GPUs that no other model can use.
+				// the user has set the number of GPUs, a replica that uses only some of a node's GPUs must use a power
+				// of two, because other counts would leave GPUs that no other model can use.
 				isUsual := each == pool.GPUsPerNode || (nodes == 1 || constraints.Nodes > 0) && each&(each-1) == 0
 				isRequested := constraints.GPUs == nodes*each || constraints.GPUs == 0 && isUsual
 				if !isRequested || cmp.Or(constraints.Nodes, nodes) != nodes {

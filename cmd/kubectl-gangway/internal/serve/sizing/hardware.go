@@ -57,8 +57,8 @@ type Hardware struct {
 
 // Earlier describes the conditions under which an existing model was sized.
 type Earlier struct {
-	// MiB is the memory that the GPUs reported at that time, or 0. GPUs that now report a similar amount are used only if their type
-	// equals Type.
+	// MiB is the memory that the GPUs reported when the model was sized, or 0. GPUs that now report a similar amount
+	// are used only if their type equals the Type field.
 	MiB  int
 	Type string
 	// IsOldRelease selects the rules of Gangway 0.8.0, which selected GPUs by their exact memory, and ignored MIG mode, shared devices

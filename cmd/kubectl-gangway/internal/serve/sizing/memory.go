@@ -118,10 +118,10 @@ func (l Layout) DefaultSequences() int {
 	return 256
 }
 
-// sequences returns how many sequences fit into a cache of the given size, from 1 up to most, or 0 if the model has no
-// recurrent state. A result above leastSequences is rounded down to a multiple of it, so that a small change in the
-// estimate does not change the manifest. The result is also capped at the user's batch size, because vLLM rejects more
-// sequences than a step has tokens.
+// sequences returns how many sequences fit into a cache of the given size, or 0 if the model has no recurrent state.
+// The count is at least 1, and the "most" argument is its upper limit. A count above leastSequences is rounded down to
+// a multiple of leastSequences, so that a small change in the estimate does not change the manifest. The count is also
+// capped at the user's batch size, because vLLM does not accept more sequences than there are tokens in a step.
 func (l Layout) sequences(c model.Cache, bytes float64, most int) int {
 	if !c.HasState() {
 		return 0
@@ -261,7 +261,7 @@ func capToContext(m *model.Model, tokens int) int {
 }
 
 // Arithmetic explains the memory estimate to the user as a sum, for a request with the given number of tokens, or
-// usefulContext if tokens is 0. It counts every GPU as if it were the fullest.
+// usefulContext if tokens is 0. It counts every GPU as if it needed as much memory as the fullest GPU.
 func (l Layout) Arithmetic(m *model.Model, tokens int) string {
 	tokens = capToContext(m, cmp.Or(tokens, usefulContext))
 	n, fixed := l.needs(m, tokens), l.Settings.CacheBytes

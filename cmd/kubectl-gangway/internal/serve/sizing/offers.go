@@ -28,8 +28,8 @@ const (
 
 // offer is a set of identical GPUs on one node.
 type offer struct {
-	// node is the node whose allocatable resources list the GPUs, and real is the Node object in the cluster. They
-	// differ only for DRA, where node is a copy made by asDevicePluginNode.
+	// The node field is the node whose allocatable resources list the GPUs, and the real field is the Node object in
+	// the cluster. They differ only for DRA, where the node field holds a copy made by asDevicePluginNode.
 	node, real *corev1.Node
 	resource   corev1.ResourceName
 	gpu        gpulabels.GPU

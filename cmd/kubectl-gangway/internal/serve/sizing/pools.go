@@ -121,9 +121,9 @@ func (f nodeFinder) chooseLayout(m *model.Model, constraints Constraints) (Layou
 	return l, f.selector(l.Pool), nil
 }
 
-// withoutSmallShares removes the node kinds whose GPUs have the memory that the user specified, but where MPS gives an
-// engine less than that. They are kept only if no other kind remains and the model fits into an MPS share. Otherwise,
-// the user presumably means whole GPUs, which an autoscaler may add.
+// withoutSmallShares removes the node kinds on which MPS gives an engine less GPU memory than the user specified,
+// although the whole GPUs have that much. These kinds are kept only if no other kind remains and the model fits into an
+// MPS share. Otherwise, the user presumably means whole GPUs, which an autoscaler may add.
 func (f nodeFinder) withoutSmallShares(m *model.Model, kinds []*nodeKind, constraints Constraints) []*nodeKind {
 	large := slices.DeleteFunc(slices.Clone(kinds), func(k *nodeKind) bool {
 		return k.gpu.MiB > 0 && f.memoryOf(k) < gpulabels.MinReportedMemoryFraction*f.GPUMemory
@@ -272,9 +272,9 @@ func (f nodeFinder) widened(p Pool, others []*nodeKind) (pools []Pool) {
 	return pools
 }
 
-// take returns how many GPUs of a kind each schedulable node can provide in addition to the DRA devices in taken, and
-// adds the new DRA devices to taken. This avoids counting memory twice with dynamic MIG, where slices of different
-// kinds overlap.
+// take returns how many GPUs of kind k each schedulable node can provide in addition to the DRA devices in the taken
+// map. It adds the new DRA devices to that map. This avoids counting memory twice with dynamic MIG, where slices of
+// different kinds overlap.
 func (f nodeFinder) take(k *nodeKind, taken map[string][]*dra.Device) (open []int) {
 	if k.class == "" {
 		return k.gpusOfNodes(acceptsPods)

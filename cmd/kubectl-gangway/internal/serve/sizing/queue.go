@@ -204,8 +204,8 @@ func (l Layout) withAssignments() (_ Layout, isOffered bool) {
 func (l Layout) fitsNodesOf(a kueueflavors.Assignment) bool {
 	pods := 0
 	for _, k := range l.Pool.kinds {
-		// A flavor that was assumed for this kind, or whose labels select these GPUs, needs no nodes, because an
-		// autoscaler can add them.
+		// An autoscaler can add nodes, so none have to exist yet if this kind of node was assumed for the flavors, or
+		// if the flavors' labels select these GPUs.
 		if len(k.nodes) == 0 && slices.Equal(k.assumedFor, a.Flavors) || selectsOnly(k.like, a.NodeLabels) {
 			return true
 		}
@@ -221,7 +221,8 @@ func (l Layout) fitsNodesOf(a kueueflavors.Assignment) bool {
 	return false
 }
 
-// selectsOnly reports whether nodeLabels alone guarantee the GPUs that a term selects.
+// selectsOnly reports whether the given node labels are enough to guarantee that a node has the GPUs that a node
+// selector term selects.
 func selectsOnly(term gpulabels.Term, nodeLabels map[string]string) bool {
 	return len(term) > 0 && term.Admits(nodeWith(nodeLabels))
 }
@@ -262,8 +263,8 @@ func (h Hardware) UnsuitableFlavors(terms []gpulabels.Term) []*kueueflavors.Flav
 	})
 }
 
-// distinguishingKey returns the key of the flavor's label that the fewest wanted nodes have, or "" if every wanted node has all of the
-// flavor's labels.
+// distinguishingKey returns the key of one of the flavor's node labels: the label that is present on the fewest wanted
+// nodes. It returns "" if every wanted node has all of the flavor's labels.
 func distinguishingKey(f *kueueflavors.Flavor, wanted []map[string]string) (best string) {
 	fewest := len(wanted)
 	for _, key := range slices.Sorted(maps.Keys(f.NodeLabels)) {
@@ -280,7 +281,8 @@ func distinguishingKey(f *kueueflavors.Flavor, wanted []map[string]string) (best
 	return best
 }
 
-// contradicts reports whether Kueue rejects a flavor for a term. Kueue compares only the keys that the flavor defines.
+// contradicts reports whether Kueue rejects a flavor for a node selector term. Kueue compares only the label keys that
+// the flavor defines.
 func contradicts(term gpulabels.Term, f *kueueflavors.Flavor) bool {
 	compared := slices.DeleteFunc(slices.Clone(term), func(r corev1.NodeSelectorRequirement) bool { return !labels.Set(f.NodeLabels).Has(r.Key) })
 	return !compared.Admits(nodeWith(f.NodeLabels))

@@ -88,8 +88,9 @@ func (f nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(
 	return term
 }
 
-// traitsOf returns the labels that a term can use to exclude another node. It omits the memory labels if that node's GPU memory is so
-// similar that this kind's own GPUs could report the same amount later.
+// traitsOf returns the labels that a node affinity term can use to exclude the other node. It omits the memory labels
+// if the two nodes report almost the same GPU memory. A change of driver or ECC mode could then make k's own nodes
+// report the excluded amount.
 func (k *nodeKind) traitsOf(other *corev1.Node) []string {
 	traits := gpulabels.Traits(k.resource)
 	if k.gpu.MiB == 0 || !gpulabels.IsSimilar(gpulabels.OfNode(k.resource, other).MiB, k.gpu.MiB) {

@@ -66,8 +66,9 @@ func (j *analyzer) decide(p *subject, index int, gateway types.NamespacedName, r
 		return decision{action: skip, problem: missing}
 	}
 
-	// The loser of a conflict is skipped, even if it is an access policy. The target fails closed only if the loser is
-	// private, or if the loser authenticates clients and the winner does not.
+	// A policy that loses a conflict is skipped, even if it is an access policy. The target fails closed in only two
+	// cases: the loser is private (it admits only specific clients), or the loser authenticates clients and the winner
+	// does not.
 	if winner, loses := j.displacedBy(p, ref.target); loses {
 		fix := tokenpolicycheck.ConflictFix(j.oldestOn(p, ref.target), p.Object)
 		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s takes precedence for the same target; %s", winner.Kind, winner.Name, fix)

@@ -29,10 +29,10 @@ type Failure struct {
 	Problem string
 }
 
-// ForRule returns the combined effect of the policies on a route's rule, where rule is the rule's name or "". Policies
-// conflict only on the same target, and decide has already resolved those conflicts. The remaining policies of all
-// levels apply, starting with the widest, so that a route cannot loosen its Gateway's policies. A policy that targets
-// several of the levels applies once.
+// ForRule returns the combined effect of the policies on a route's rule. The rule argument is the rule's name, or "".
+// Policies conflict only on the same target, and the decide method has already resolved those conflicts. The remaining
+// policies of all levels apply, starting with the widest level, so that a route cannot loosen its Gateway's policies. A
+// policy that targets several of the levels applies once.
 func (p *Policies) ForRule(l *listeners.AttachPoint, route objectindex.Ref, rule string) (result OnRule) {
 	if !l.IsHTTP() {
 		return OnRule{} // These policies process HTTP requests. Forwarded connections get only the policies of their backends.
@@ -103,7 +103,8 @@ func (p *Policies) effectsOn(gateway types.NamespacedName, levels []target) iter
 	}
 }
 
-// ApplyToBackend applies a backend's policies to plain, its configuration without policies, and returns the result.
+// ApplyToBackend applies a backend's policies to its configuration, and returns the result. The plain argument is the
+// configuration without any policies.
 func (p *Policies) ApplyToBackend(gateway types.NamespacedName, b *backends.Backend, plain policy.Backend) policy.Backend {
 	result := plain
 	for _, e := range p.forBackend(gateway, b) {

@@ -95,8 +95,8 @@ func (j *analyzer) parentNamed(object objectindex.Ref) *listeners.Parent {
 	return j.Gateways.Parent(object)
 }
 
-// findSection reports whether a target's section exists, and returns what sort of section it should be, such as "rule"
-// or "port". A target without a section always counts as existing.
+// findSection reports whether the section that a target names exists, and returns what sort of section it should be,
+// such as "rule" or "port". If the target names no section, exists is true.
 func (j *analyzer) findSection(t target) (what string, exists bool) {
 	if t.section == "" {
 		return "", true

@@ -16,8 +16,8 @@ import (
 )
 
 // healthCheckKey returns the Filter with the API key that health checks send to the engines. If the key is unavailable,
-// the policy still applies: the engines reject the checks, and that does not count as a server failure. The problem
-// reveals nothing about a Secret that is not labeled for this use.
+// the policy still applies: the engines reject the checks, and that does not count as a server failure. The returned
+// Problem reveals nothing about a Secret that is not labeled for this use.
 func healthCheckKey(c *objectindex.Cluster, namespace, name string) ([]ir.Filter, report.Problem) {
 	const field, label = "spec.healthCheck.apiKeySecret", gangwayv1alpha1.LabelHealthCheck
 	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: name})

@@ -17,7 +17,7 @@ func settingsOf(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Settings {
 	if lb := spec.LoadBalancing; lb != nil {
 		s.Type, s.ShortPromptsFirst = lb.Type, lb.ShortPromptsFirst
 		if s.ShortPromptsFirst {
-			s.Type = balancing.PrefixAware // The CRD allows no other type with shortPromptsFirst, and a plain Service would default to a different type.
+			s.Type = balancing.PrefixAware // The CRD allows only this type with shortPromptsFirst. Set it explicitly, because a plain Service would default to a different type.
 		}
 		if h := lb.ConsistentHash; h != nil {
 			s.HashKey, s.HashHeader = h.KeyType, strings.ToLower(h.HeaderName)

@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// minCacheKey is the minimum length of the cache key in bytes. A client could guess a shorter key from its own salt.
+// minCacheKey is the minimum length in bytes of the secret key from which cache salts are derived. A client could guess
+// a shorter key from its own salt.
 const minCacheKey = 32
 
 // isolationFilters returns the filter that enforces a policy's cacheIsolation, or a problem if that cannot be enforced.
