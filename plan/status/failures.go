@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -23,7 +24,8 @@ import (
 func InvalidSpec(ms *workloadv1alpha1.ModelServing, message string, now time.Time) (workloadv1alpha1.ModelServingStatus, []action.Event) {
 	st := ms.Status.DeepCopy()
 	st.ObservedGeneration = ms.Generation
-	st.LabelSelector = scaleSelector(ms)
+	// The Pods stay as they are, so an autoscaler still needs the stored selector.
+	st.LabelSelector = cmp.Or(st.LabelSelector, scaleSelector(ms))
 	set(st, ms.Generation, now, condition(workloadv1alpha1.ConditionReady, false, workloadv1alpha1.ReasonInvalidSpec, message))
 	set(st, ms.Generation, now, condition(workloadv1alpha1.ConditionProgressing, false, workloadv1alpha1.ReasonInvalidSpec, message))
 	var events []action.Event

@@ -15,6 +15,19 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
+func TestInvalidSpecKeepsTheLabelSelector(t *testing.T) {
+	ms := newFixture(t).ms
+	in := newFixture(t).input()
+	in.CountByLabel = true
+	byLabel := Report(in).Status.LabelSelector
+	for stored, want := range map[string]string{"": scaleSelector(ms), byLabel: byLabel} {
+		ms.Status.LabelSelector = stored
+		if st, _ := InvalidSpec(ms, "details", now); st.LabelSelector != want {
+			t.Errorf("the selector %q became %q, want %q", stored, st.LabelSelector, want)
+		}
+	}
+}
+
 func TestFaultKeepsTransitionTimeOfUnchangedStatus(t *testing.T) {
 	s := newFixture(t)
 	s.ms.Status.Conditions = []metav1.Condition{{Type: "Ready", Status: "False", Reason: "CreateFailed", LastTransitionTime: metav1.NewTime(t0)}}
