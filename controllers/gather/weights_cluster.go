@@ -13,6 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -86,15 +87,17 @@ func (r weightsReader) readNodes(ctx context.Context, dra *capacity.DRA, budget 
 	return nodes
 }
 
-// lastWarning returns the message of the latest Warning Event about an object, or "" if there is none.
+// lastWarning returns the message of the latest Warning Event about an object, or "" if there is none. It ignores
+// FailedScheduling Events, which remain after a Pod is scheduled. Until then, the PodScheduled condition has the reason.
 func (r weightsReader) lastWarning(ctx context.Context, about client.Object) string {
 	var events corev1.EventList
 	r.list(ctx, &events, client.InNamespace(about.GetNamespace()),
 		client.MatchingFields{"involvedObject.uid": string(about.GetUID()), "type": corev1.EventTypeWarning})
-	if len(events.Items) == 0 {
+	warnings := slices.DeleteFunc(events.Items, func(e corev1.Event) bool { return e.Reason == "FailedScheduling" })
+	if len(warnings) == 0 {
 		return ""
 	}
-	return slices.MaxFunc(events.Items, func(a, b corev1.Event) int { return a.LastTimestamp.Compare(b.LastTimestamp.Time) }).Message
+	return slices.MaxFunc(warnings, func(a, b corev1.Event) int { return podstate.LastSeen(&a).Compare(podstate.LastSeen(&b)) }).Message
 }
 
 func (r weightsReader) list(ctx context.Context, into client.ObjectList, options ...client.ListOption) (ok bool) {
