@@ -1,7 +1,6 @@
 package kueue
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -47,7 +46,9 @@ func (s Scheduler) WhyWaiting(gangs []gang.Object, pods []*corev1.Pod, now time.
 		if why != nil {
 			return why, time.Time{}
 		}
-		recheck = cmp.Or(recheck, at)
+		if recheck.IsZero() || !at.IsZero() && at.Before(recheck) {
+			recheck = at
+		}
 	}
 	return nil, recheck
 }

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 )
 
@@ -131,6 +132,20 @@ func TestExplain(t *testing.T) {
 				t.Errorf("got %+v with the advice %q, want %s with %q and %q", why, Advice(why.Message), tc.reason, tc.message, tc.advice)
 			}
 		})
+	}
+}
+
+func TestWhyWaitingReturnsTheEarliestRecheck(t *testing.T) {
+	created := metav1.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	undecided := adopted("m-0", 1)
+	undecided.CreationTimestamp = created
+	withWorkload, withoutWorkload, incomplete := queuedPod("team", "m-0", 1), queuedPod("team", "m-1", 1), queuedPod("team", "m-2", 2)
+	withoutWorkload.CreationTimestamp = created
+	for _, pods := range [][]*corev1.Pod{{withoutWorkload, withWorkload, incomplete}, {incomplete, withWorkload, withoutWorkload}} {
+		why, recheck := Scheduler{}.WhyWaiting([]gang.Object{undecided}, pods, created.Time)
+		if want := created.Add(decisionTime); why != nil || !recheck.Equal(want) {
+			t.Errorf("got %+v and the recheck time %v, want only the recheck time %v", why, recheck, want)
+		}
 	}
 }
 
