@@ -81,7 +81,7 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 		return "it was deleted during a recovery: " + recovered.Message
 	}
 	var reasons []string
-	for _, reason := range []string{"Rollout", "ScaleDown", "StandIn", "MakeRoom", "Regroup", "Reschedule"} {
+	for _, reason := range []string{"Rollout", "ScaleDown", "StandIn", "MakeRoom", "Regroup", "Withheld", "Reschedule"} {
 		if strings.Contains(deleted.Message, reason) {
 			reasons = append(reasons, writeReasons[reason])
 		}

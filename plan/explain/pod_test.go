@@ -100,6 +100,22 @@ func TestPod(t *testing.T) {
 				  why: Gangway deleted it because the template changed
 			`,
 		},
+		"it was recreated after another model was swapped in": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				f.AddEvent(f.ModelServing, workloadv1alpha1.ModelServingKind, "spec.template.roles{a}", workloadv1alpha1.EventRoleDeleting, "deleting 1 replica of role a (Withheld)")
+				w := f.Pod("ms-0-a-0-0")
+				w.CreationTimestamp, w.Status = metav1.NewTime(f.Now), corev1.PodStatus{}
+				w.Ready(f.Now)
+				f.Now = f.Now.Add(time.Minute)
+			},
+			pod: "ms-0-a-0-0",
+			want: `
+				Pod "ms-0-a-0-0" has been Ready for 60s
+				Pod ms-0-a-0-0: recreated 60s ago
+				  why: Gangway deleted it because an additional unscheduled replica could take the capacity of the model that is being swapped in
+			`,
+		},
 		"a user deletes it": {
 			ms:     model(1, 1),
 			change: func(f *fixture.Fixture) { f.Pod("ms-0-a-0-0").Terminating(f.Now) },
