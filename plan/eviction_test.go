@@ -28,6 +28,16 @@ func TestEvictionCountsWhatTheRecoveryTakes(t *testing.T) {
 	}
 }
 
+func TestEvictionRejectionCountsTheRemainingReplicas(t *testing.T) {
+	for replicas, want := range map[int32]string{2: "would have 1 Ready replica,", 3: "would have 2 Ready replicas,"} {
+		f := newReadyFixture(t, gangwaytesting.MakeModelServing("ms").RecoveryPolicy("RoleRecreate").Role(gangwaytesting.MakeRole("a").Replicas(replicas).Obj()))
+		minimum := plan.EvictionMinimum{Roles: map[string]int{"a": int(replicas)}}
+		if got := plan.CheckEviction(f.Snapshot, "ms-0-a-0-0", minimum, f.now); !strings.Contains(got.Reason, want) {
+			t.Errorf("%+v, want a reason with %q", got, want)
+		}
+	}
+}
+
 func TestEvictionOfAGroupThatDoesNotServe(t *testing.T) {
 	f := newReadyFixture(t, twoRoles().Replicas(2))
 	f.pod("ms-0-a-0-1").NotReady(f.now.Add(-probeGrace))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -50,8 +51,8 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		}
 		isAllowed := roles[r.Role].take(r.ID)
 		if !isAllowed {
-			return false, rejectionMessage(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, but roleMinAvailable is %d",
-				r.Role, g.Name, g.WholeReplicas(r.Role, counted(orAnyOf(after, lost))), minRoles[r.Role])
+			return false, rejectionMessage(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %s, but roleMinAvailable is %d",
+				r.Role, g.Name, words.Count(g.WholeReplicas(r.Role, counted(orAnyOf(after, lost))), "Ready replica"), minRoles[r.Role])
 		}
 	}
 	return len(lost) > 0, ""
