@@ -29,7 +29,7 @@ func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
 	for _, p := range pods {
 		causes = append(causes, fmt.Sprintf("Pod %q is stuck in Terminating: the kubelet of node %q has not stopped it", p.Name, p.Spec.NodeName))
 	}
-	causes = words.Limit(causes, most, "%d more Pods are stuck")
+	causes = words.Limit(causes, most, words.Plural(len(causes)-most, "%d more Pod is stuck", "%d more Pods are stuck"))
 	c := metav1.Condition{
 		Type: t, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonPodTerminating,
 		Message:            status.TruncateMessage(strings.Join(causes, "; ") + "; their replacements use different names"),
