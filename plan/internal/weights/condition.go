@@ -116,6 +116,8 @@ func describeDownload(in *Input, record *workloadv1alpha1.WeightsStatus) string 
 	switch node := in.node; {
 	case in.onlyResolves():
 		return fmt.Sprintf("Job %q resolves the commit of %s and checks the access", in.jobName(), describeRepositories(record))
+	case node.total == 1:
+		return fmt.Sprintf("the model's node does not have the files yet; Job %q downloads %s to node %q", in.jobName(), describeRepositories(record), node.name)
 	case node.name != "":
 		return fmt.Sprintf("%d of the model's %d nodes have the files; Job %q downloads %s to node %q", node.done, node.total, in.jobName(), describeRepositories(record), node.name)
 	}

@@ -142,6 +142,13 @@ func TestNodesThatServeGetTheFilesFirst(t *testing.T) {
 	want(t, []string{"b", "a"}, out.Records[0].Nodes)
 }
 
+func TestDownloadToTheOnlyNode(t *testing.T) {
+	m := withoutClaim(t, "/mnt/models")
+	m.Pods = []*corev1.Pod{&podOn("a").Ready(m.Now).Pod}
+	out, _ := m.passOnNodes()
+	wantMessage(t, out, ReasonDownloading, "the model's node does not have the files yet; Job ")
+}
+
 func TestNodesDownloadInTurn(t *testing.T) {
 	m := withoutClaim(t, "/mnt/models")
 	for i := range 25 {
