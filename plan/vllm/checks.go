@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/foreignmutations"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -153,9 +154,10 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 	if d.Spec.Paused {
 		obstacle = "is paused: resume it with kubectl rollout resume deployment/" + d.Name
 	}
+	available, old := int(st.AvailableReplicas), int(st.Replicas-st.UpdatedReplicas)
 	return pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf(
-		"the rollout of Deployment %q %s; %d of %d replicas are updated, %d are available, %d old replicas remain",
-		d.Name, obstacle, st.UpdatedReplicas, desired, st.AvailableReplicas, st.Replicas-st.UpdatedReplicas))
+		"the rollout of Deployment %q %s; %d of %d replicas are updated, %d %s available, %d old %s",
+		d.Name, obstacle, st.UpdatedReplicas, desired, available, words.Plural(available, "is", "are"), old, words.Plural(old, "replica remains", "replicas remain")))
 }
 
 // blockingProblem returns the Deployment's result if it means that no Pods can be created, and a True result otherwise.

@@ -149,7 +149,7 @@ func TestCompute(t *testing.T) {
 			readySnapshot(deployment(func(d *appsv1.Deployment) { d.Status.UpdatedReplicas = 1 })),
 			result{
 				Phase: "Running", Ready: "DeploymentProgressing",
-				Message: `the rollout of Deployment "qwen" is not finished; 1 of 2 replicas are updated, 2 are available, 1 old replicas remain`,
+				Message: `the rollout of Deployment "qwen" is not finished; 1 of 2 replicas are updated, 2 are available, 1 old replica remains`,
 				Others:  map[string]string{"DeploymentReady": "DeploymentProgressing"},
 			},
 		},
@@ -157,7 +157,7 @@ func TestCompute(t *testing.T) {
 			readySnapshot(deployment(func(d *appsv1.Deployment) { d.Status.UpdatedReplicas, d.Spec.Paused = 1, true })),
 			result{
 				Phase: "Running", Ready: "DeploymentProgressing",
-				Message: `the rollout of Deployment "qwen" is paused: resume it with kubectl rollout resume deployment/qwen; 1 of 2 replicas are updated, 2 are available, 1 old replicas remain`,
+				Message: `the rollout of Deployment "qwen" is paused: resume it with kubectl rollout resume deployment/qwen; 1 of 2 replicas are updated, 2 are available, 1 old replica remains`,
 				Others:  map[string]string{"DeploymentReady": "DeploymentProgressing"},
 			},
 		},
