@@ -20,6 +20,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -124,8 +125,8 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 
 // Reject sets the Ready condition to False after the API server has rejected d.Change with the given message.
 func (d *Decision) Reject(message string) {
-	d.notReady(gangwayv1alpha1.ReasonUpdateRejected, "role %q keeps %d replicas in each ServingGroup instead of %d: %s",
-		d.Change.Role, d.Change.From, d.Change.To, message)
+	d.notReady(gangwayv1alpha1.ReasonUpdateRejected, "role %q keeps %s in each ServingGroup instead of %d: %s",
+		d.Change.Role, words.Count(int(d.Change.From), "replica"), d.Change.To, message)
 }
 
 func (d *Decision) ready(reason, format string, args ...any) {

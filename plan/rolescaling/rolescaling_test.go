@@ -174,6 +174,15 @@ func TestReject(t *testing.T) {
 	}
 }
 
+func TestRejectForARoleWithOneReplica(t *testing.T) {
+	ms := MakeModelServing("ms").Replicas(1).Role(MakeRole("decode").Replicas(1).Obj()).Obj()
+	d := rolescaling.Compute(ms, []gangwayv1alpha1.RoleScalingAdapter{adapter("a", "decode", ptr.To[int32](2))})[0]
+	d.Reject("too many Pods")
+	if want := `role "decode" keeps 1 replica in each ServingGroup instead of 2: too many Pods`; d.Ready.Message != want {
+		t.Errorf("got  %s\nwant %s", d.Ready.Message, want)
+	}
+}
+
 // Two groups serve with 3 replicas of decode each.
 func TestOnlyServingGroupsTakeReplicasFromOthers(t *testing.T) {
 	for name, tt := range map[string]struct {
