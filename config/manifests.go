@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -41,10 +42,9 @@ func Roles(installed string) ([]client.Object, error) {
 func decode(manifest []byte, installed string) ([]client.Object, error) {
 	// Replace the namespace in the text, because it also appears in selectors and user names. The quotes keep a name
 	// such as 123 a string.
-	manifest = bytes.ReplaceAll(manifest, []byte(" "+namespace), fmt.Appendf(nil, " %q", installed))
-	manifest = bytes.ReplaceAll(manifest, []byte(namespace), []byte(installed))
+	text := strings.NewReplacer(" "+namespace, fmt.Sprintf(" %q", installed), namespace, installed).Replace(string(manifest))
 	var out []client.Object
-	for documents := yaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(manifest))); ; {
+	for documents := yaml.NewYAMLReader(bufio.NewReader(strings.NewReader(text))); ; {
 		document, err := documents.Read()
 		if errors.Is(err, io.EOF) {
 			return out, nil
