@@ -141,19 +141,20 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 		}
 		pod <- err
 	}()
+	var err error
 	select {
-	case err := <-pod:
+	case err = <-pod:
 		if !complete {
 			result.Causes, result.Dropped = d.createTemplate(ctx, namespace, t)
 		}
-		if err == nil {
-			result.Causes = nil // The Pod is valid, so Gangway or a policy added what the template lacks.
-		}
-		explain(err, result)
 	case <-time.After(slowPod):
 		result.Causes, result.Dropped = d.createTemplate(ctx, namespace, t)
-		explain(<-pod, result)
+		err = <-pod
 	}
+	if err == nil {
+		result.Causes = nil // The Pod is valid, so Gangway or a policy added what the template lacks.
+	}
+	explain(err, result)
 	if !complete && ctx.Err() != nil && result.NotChecked == "" && result.Rejection == "" && len(result.Causes)+len(result.Dropped) == 0 {
 		result.NotChecked = poddryrun.Timeout // The PodTemplate's dry run might have revealed a dropped field.
 	}
