@@ -2,6 +2,7 @@ package webhooks
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -137,9 +138,16 @@ func (c *clusterReader) draClassOf(ctx context.Context, resource corev1.Resource
 	}
 	known := c.draResources.Load()
 	if known == nil || time.Now().After(known.expires) {
+		if ctx.Err() != nil {
+			return ""
+		}
 		classes, err := readDRAResources(ctx, c.live)
 		if err != nil && !isUnavailable(err) {
 			ctrl.LoggerFrom(ctx).Error(err, "Extended resources not compared with DeviceClasses")
+			// Remember only a timeout, because repeating a lookup that is too slow would delay every request.
+			if !errors.Is(err, context.DeadlineExceeded) {
+				return ""
+			}
 		}
 		known = &draResources{classes, time.Now().Add(draResourcesTTL)}
 		c.draResources.Store(known)
