@@ -2,7 +2,9 @@ package mutating_test
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
+	"unicode/utf8"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	"github.com/google/go-cmp/cmp"
@@ -182,4 +184,11 @@ func patch(t *testing.T, pod *corev1.Pod, ops any) *corev1.Pod {
 		t.Fatal(err)
 	}
 	return patched
+}
+
+func TestLongValueIsCutBetweenCharacters(t *testing.T) {
+	ref := &metav1.OwnerReference{Name: "a" + strings.Repeat("é", 50)}
+	if message := mutating.OwnerNotFound(ref, DefaultNamespace).Error(); !utf8.ValidString(message) {
+		t.Errorf("the message is not valid UTF-8: %q", message)
+	}
 }

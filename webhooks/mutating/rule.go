@@ -2,6 +2,7 @@ package mutating
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
@@ -62,5 +63,5 @@ func clip(s string) string {
 	if len(s) <= maxValueLength {
 		return s
 	}
-	return s[:maxValueLength] + "..."
+	return strings.ToValidUTF8(s[:maxValueLength], "") + "..."
 }
