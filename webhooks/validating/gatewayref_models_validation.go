@@ -211,7 +211,7 @@ func hostOwners(in route.Input, others []route.Claim) (owners []route.Claim) {
 }
 
 func aliasWarnings(models routedNames, s ClusterState, path *field.Path) []Warning {
-	if len(ptr.Deref(models.aliases, nil)) == 0 || s.Gateway == nil || s.ControllerName == names.GatewayController && !runsEnvoy(s.Gateway) {
+	if len(ptr.Deref(models.aliases, nil)) == 0 || !s.hasForeignDataPlane() {
 		return nil
 	}
 	return []Warning{warnAliasNotRewritten.warn(path.Child("aliases"), "%s", warnAliasNotRewritten.Fix)}

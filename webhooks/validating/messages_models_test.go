@@ -113,6 +113,11 @@ func TestSharedHostsAndTimeoutsAreAccepted(t *testing.T) {
 	}
 }
 
+func TestUnknownGatewayClassGetsNoAliasWarning(t *testing.T) {
+	errs, warnings := createdIn("", withAliases(withModels("llama"), "chat"), controlledBy("")).validate()
+	expectResult(t, errs, warnings, nil, []string{"gateway-body-routing spec.gatewayRef.models"})
+}
+
 func TestGatewaysThatEndResponsesGetAWarning(t *testing.T) {
 	for _, controller := range []gatewayv1.GatewayController{envoyGateway, "kgateway.dev/kgateway", "projectcontour.io/gateway-controller"} {
 		t.Run(string(controller), func(t *testing.T) {
