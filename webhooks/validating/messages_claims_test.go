@@ -1,7 +1,9 @@
 package validating_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -136,6 +138,16 @@ func TestClaimedGPUsAreCounted(t *testing.T) {
 			check("an unrelated edit of the ModelServing", false, tt.isShort)(validating.ModelServingUpdate(editedMS, ms, state))
 			check("an unrelated edit of the VLLMService", false, tt.isShort)(validating.VLLMServiceUpdate(editedV, v, state))
 		})
+	}
+}
+
+func TestADeviceThatIsListedTwiceCountsOnce(t *testing.T) {
+	ms, _ := claiming("--tensor-parallel-size=2", func(r *corev1.ResourceRequirements) {
+		r.Claims = append(r.Claims, corev1.ResourceClaim{Name: "custom-class", Request: "gpu"})
+	}, "custom-class")
+	_, warnings := validating.ModelServing(ms, withClaimTemplates())
+	if got := fmt.Sprint(warnings); !strings.Contains(got, "claim 2 instead of 1") {
+		t.Errorf("got %s, want a warning about too few devices", got)
 	}
 }
 

@@ -88,12 +88,17 @@ func claimedGPUs(s *engine.Server, state ClusterState) (gpus int, isKnown bool) 
 		if !isKnown {
 			return 0, false
 		}
-		// A container can list a whole claim and also one of its requests, which adds no devices.
-		if use.Request == "" || !slices.Contains(container.Resources.Claims, corev1.ResourceClaim{Name: use.Name}) {
+		if !isRedundant(use, container) {
 			gpus += int(count)
 		}
 	}
 	return gpus, gpus > 0
+}
+
+// isRedundant reports whether use names one request of a claim that the container also lists as a whole. Such an entry
+// adds no devices.
+func isRedundant(use corev1.ResourceClaim, container *corev1.Container) bool {
+	return use.Request != "" && slices.Contains(container.Resources.Claims, corev1.ResourceClaim{Name: use.Name})
 }
 
 // claimSpec returns the device requests behind the Pod's named resource claim. It returns nil if the Pod has no such
@@ -126,6 +131,9 @@ func hasOtherClass(request resourcev1.DeviceRequest) bool {
 // claimedDevices returns the maximum number of devices, of any class except compute domains, that a server can get from its claims.
 func claimedDevices(s *engine.Server, state ClusterState) (total int, isKnown bool) {
 	for _, use := range s.Container().Resources.Claims {
+		if isRedundant(use, s.Container()) {
+			continue
+		}
 		spec := claimSpec(&s.Template().Spec, use.Name, state)
 		if spec == nil {
 			return 0, false
