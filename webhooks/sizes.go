@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -27,7 +26,7 @@ const sizeTimeout = time.Second
 // only checks a new or changed number of sequences. The policy webhook makes the same comparison, but does not see a
 // change to the model, or a model that is applied after its policies. old is nil for a new model.
 func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object) []validating.Warning {
-	if now, before := maxsequences.Of(model), maxsequences.Of(old); maps.Equal(now.ByRole, before.ByRole) && maps.Equal(now.Ports, before.Ports) {
+	if maxsequences.Of(model).Equal(maxsequences.Of(old)) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, sizeTimeout)

@@ -3,6 +3,8 @@ package webhooks_test
 import (
 	"testing"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
@@ -51,6 +53,33 @@ func TestANumberAboveTheSizeOfTheEngineGetsAWarning(t *testing.T) {
 			warnings.expect(t, user.Update(t.Context(), ms), "")
 		})
 	}
+}
+
+// scaledModel creates a model with four servers of 8 slots, and the ModelAutoscalers "a", "b" and so on for it.
+func scaledModel(t *testing.T, c *testCluster, targetRequests ...string) *workloadv1alpha1.ModelServing {
+	t.Helper()
+	ms := setSize(oneRole(c.Namespace(t, nil)), "8")
+	ms.Spec.Template.Roles[0].Replicas = new(int32(4))
+	objects := []client.Object{ms}
+	scaler := manifests("gangway.dev/v1alpha1", "ModelAutoscaler",
+		"maxReplicas: 2, targetRequests: %s, scaleTargetRef: {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: sample}")
+	for i, target := range targetRequests {
+		objects = append(objects, manifestOf(t, ms.Namespace, scaler(string(rune('a'+i)), target)))
+	}
+	for _, object := range objects {
+		if err := c.Client.Create(t.Context(), object); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return ms
+}
+
+func TestFewerServersInAGroupGetASizeWarning(t *testing.T) {
+	c := sharedCluster(t)
+	user, warnings := c.recordingClient(t, "")
+	ms := scaledModel(t, c, "30")
+	ms.Spec.Template.Roles[0].Replicas = new(int32(2))
+	warnings.expect(t, user.Update(t.Context(), ms), `16 slots, from --max-num-seqs, but ModelAutoscaler "a" has targetRequests 30`)
 }
 
 func setSize(ms *workloadv1alpha1.ModelServing, slots string) *workloadv1alpha1.ModelServing {

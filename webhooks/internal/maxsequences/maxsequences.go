@@ -3,6 +3,8 @@
 package maxsequences
 
 import (
+	"maps"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -55,6 +57,13 @@ func (s Sizes) add(role string, server *engine.Server) {
 	if size := server.Size(); size.IsKnown() {
 		s.ByRole[role] = size
 	}
+}
+
+// Equal reports whether two versions of a model have the same capacity per server, per role replica and per replica of
+// the model.
+func (s Sizes) Equal(other Sizes) bool {
+	return maps.Equal(s.ByRole, other.ByRole) && maps.Equal(s.Ports, other.Ports) &&
+		s.Server() == other.Server() && s.Replica("", 0) == other.Replica("", 0)
 }
 
 // Server returns the capacity of one server in the role that receives the requests.
