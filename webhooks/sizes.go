@@ -32,18 +32,36 @@ func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object)
 	ctx, cancel := context.WithTimeout(ctx, sizeTimeout)
 	defer cancel()
 	balancing, balancingErr := balancingOf(ctx, c.live, model)
-	all, scalersErr := modelautoscalers.Read(ctx, c.live, model.GetNamespace())
+	scalers, scalersErr := autoscalersOf(ctx, c.live, model)
 	if err := errors.Join(balancingErr, scalersErr); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Size of the engines not checked")
 	}
+	return validating.ModelSize(model, balancing, scalers)
+}
+
+// autoscalersOf returns a model's ModelAutoscalers by role. It omits those that have no effect because another
+// autoscaler takes precedence.
+func autoscalersOf(ctx context.Context, from client.Reader, model metav1.Object) (map[string]*gangwayv1alpha1.ModelAutoscaler, error) {
+	all, err := modelautoscalers.Read(ctx, from, model.GetNamespace())
+	if err != nil {
+		return nil, err
+	}
 	byRole := map[string]*gangwayv1alpha1.ModelAutoscaler{}
 	for i := range all.Items {
-		subject := all.SubjectOf(&all.Items[i])
-		if subject.Model == modelinfo.Of(model).ID {
-			byRole[subject.Role] = &all.Items[i]
+		scaler := &all.Items[i]
+		subject := all.SubjectOf(scaler)
+		if subject.Model != modelinfo.Of(model).ID {
+			continue
+		}
+		competitor, err := all.Competitor(ctx, from, scaler)
+		if err != nil {
+			return nil, err
+		}
+		if competitor == "" {
+			byRole[subject.Role] = scaler
 		}
 	}
-	return validating.ModelSize(model, balancing, byRole)
+	return byRole, nil
 }
 
 // balancingOf returns the BackendLBPolicy that applies to a model, or nil if there is none.

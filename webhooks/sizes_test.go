@@ -82,6 +82,13 @@ func TestFewerServersInAGroupGetASizeWarning(t *testing.T) {
 	warnings.expect(t, user.Update(t.Context(), ms), `16 slots, from --max-num-seqs, but ModelAutoscaler "a" has targetRequests 30`)
 }
 
+func TestSizeIsComparedWithTheOldestAutoscaler(t *testing.T) {
+	c := sharedCluster(t)
+	user, warnings := c.recordingClient(t, "")
+	ms := scaledModel(t, c, "30", "20")
+	warnings.expect(t, user.Update(t.Context(), setSize(ms, "4")), `ModelAutoscaler "a" has targetRequests 30`)
+}
+
 func setSize(ms *workloadv1alpha1.ModelServing, slots string) *workloadv1alpha1.ModelServing {
 	ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Args = []string{"--max-num-seqs", slots}
 	return ms
