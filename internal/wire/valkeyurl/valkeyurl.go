@@ -50,6 +50,9 @@ var onlyTimeout = regexp.MustCompile(`^timeout=[^&]*$`)
 // Redact masks the parts of a rejected URL that may contain a credential, so that the URL can be shown in a message.
 func Redact(text string) string {
 	if at := strings.LastIndex(text, "@"); at >= 0 {
+		if strings.Contains(text[:at], "?") {
+			return "***" // Either the "?" is part of a password, or the "@" is part of the query.
+		}
 		text = "***" + text[at:]
 	}
 	if before, query, found := strings.Cut(text, "?"); found && !onlyTimeout.MatchString(query) {

@@ -18,6 +18,7 @@ func TestParse(t *testing.T) {
 	for _, text := range []string{
 		"", "store:6379", "http://store", "redis://", "redis://store:0", "redis://store:70000", "redis://store/x",
 		"redis://store?timeout=0s", "redis://store?password=hidden", "redis://:hidden@store", "redis://a:hidden/?@store",
+		"redis://store?password=p@hidden", "redis://store?user=a@b&password=hidden", "redis://a@store?password=p@hidden",
 	} {
 		if _, err := Parse(text); err == nil || strings.Contains(Redact(text)+err.Error(), "hidden") {
 			t.Errorf("%s is shown as %s: %v", text, Redact(text), err)
