@@ -15,6 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/provider"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
@@ -34,7 +36,7 @@ func newBed(objects *objectindex.Objects) *bed {
 	c := objectindex.New()
 	gateways, all := listeners.New(c, translatetest.Controller, 0), backends.New(c)
 	attachments := attachment.New(attachment.Input{Cluster: c, Gateways: gateways, Routes: routes.New(c, gateways, all, routes.Limits{})})
-	h := New(c, gateways, attachments, targets.New(targets.Input{Cluster: c, Gateways: gateways, Attachments: attachments}))
+	h := New(c, gateways, attachments, targets.New(targets.Input{Cluster: c, Gateways: gateways, Attachments: attachments, Kinds: []policy.Kind{provider.Kind}}))
 	c.Update(objects)
 	return &bed{h, gateways, attachments}
 }

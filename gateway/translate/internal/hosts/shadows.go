@@ -82,10 +82,14 @@ func (e entry) competesWith(model entry, known *comparisons) bool {
 func (e entry) canPost() bool { return e.Match.Method == "" || e.Match.Method == http.MethodPost }
 
 // reaches reports whether e sends traffic to the model, either directly or through the Service that the model's route
-// uses.
+// uses. An AIService is never the model, even if it has the same name.
 func (e entry) reaches(model entry) bool {
 	return slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool {
-		return b.Weight > 0 && b.Backend != "" && e.source.Backend(b.Backend).ID.NamespacedName == model.source.NamespacedName
+		if b.Weight == 0 || b.Backend == "" {
+			return false
+		}
+		id := e.source.Backend(b.Backend).ID
+		return id.Kind != objectindex.AIService && id.NamespacedName == model.source.NamespacedName
 	})
 }
 
