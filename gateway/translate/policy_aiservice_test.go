@@ -69,6 +69,21 @@ func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {
 	}
 }
 
+func TestTheStatusOfAnAIServiceShowsAllNotes(t *testing.T) {
+	r := readResources(t, "testdata/cluster.yaml", "testdata/aiservices.in.yaml")
+	s := r.Policies[0].(*gangwayv1alpha1.AIService)
+	s.Spec.Provider, s.Spec.Endpoint = "openai", "http://api.example.com"
+	r.Secrets[len(r.Secrets)-1].Labels[gangwayv1alpha1.LabelAIService] = "true"
+	r.HTTPProxy = proxyFor("other")
+	result := New(Options{ControllerName: controllerName}).Translate(r)
+	message := result.Policies[PolicyName{objectindex.AIService, objectindex.NameOf(s)}][0].Conditions[0].Message
+	for _, note := range []string{". Unless its address bypasses the HTTP proxy", ". Its credential is sent without TLS", ". spec.promptCache has no effect"} {
+		if !strings.Contains(message, note) {
+			t.Errorf("the status %q lacks %q", message, note)
+		}
+	}
+}
+
 func TestChangesOfAnAIServiceReachItsRoutes(t *testing.T) {
 	base := readResources(t, "testdata/cluster.yaml", "testdata/aiservices.in.yaml")
 	deleted, shared := *base, *base

@@ -46,8 +46,9 @@ func translate(c *objectindex.Cluster, s *gangwayv1alpha1.AIService, gateway typ
 		}
 		config.Authorities = pem
 	}
-	if config.PromptCache != "" && config.Format != aiservice.Anthropic {
-		result.Note = "spec.promptCache has no effect, because it applies only to the anthropic format; remove it"
+	var notes []string
+	if note := proxyNote(c, endpoint, gateway); note != "" {
+		notes = append(notes, note)
 	}
 	if auth := s.Spec.Auth; auth != nil {
 		credential, problem := credentialOf(c, s.Namespace, auth, endpoint)
@@ -56,10 +57,13 @@ func translate(c *objectindex.Cluster, s *gangwayv1alpha1.AIService, gateway typ
 		}
 		config.Header, value = credentialHeader(auth, config.Format, credential)
 		if endpoint.Scheme == "http" {
-			result.Note = "Its credential is sent without TLS; use an https endpoint"
+			notes = append(notes, "Its credential is sent without TLS; use an https endpoint")
 		}
 	}
-	result.Note = cmp.Or(proxyNote(c, endpoint, gateway), result.Note)
+	if config.PromptCache != "" && config.Format != aiservice.Anthropic {
+		notes = append(notes, "spec.promptCache has no effect, because it applies only to the anthropic format; remove it")
+	}
+	result.Note = strings.Join(notes, ". ")
 	result.Filters = []ir.Filter{policy.NewFilter(aiservice.Filter, config, []byte(value))}
 	return result
 }
