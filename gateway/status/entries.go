@@ -1,7 +1,6 @@
 package status
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -95,7 +94,7 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
-		return reconcile.Result{RequeueAfter: cmp.Or(recheck, recheckSlots, recheckReleases)}, nil
+		return reconcile.Result{RequeueAfter: sooner(sooner(recheck, recheckSlots), recheckReleases)}, nil
 	}
 }
 

@@ -43,9 +43,7 @@ func (w *Writer) addValkeyFailures(ctx context.Context, namespace string, entrie
 			continue
 		}
 		entries[i].Conditions = withValkeyFailure(withUsageAtRisk(entry.Conditions, reports), reports)
-		if stale > 0 && (recheck == 0 || stale < recheck) {
-			recheck = stale
-		}
+		recheck = sooner(recheck, stale)
 	}
 	return recheck, nil
 }

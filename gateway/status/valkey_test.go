@@ -6,6 +6,7 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -44,6 +45,7 @@ func newStoreBed(t *testing.T) storeBed {
 func (b storeBed) publishWithStore(url string) {
 	r := b.read()
 	r.Policies = []metav1.Object{b.policy.DeepCopy()}
+	r.Secrets = []*corev1.Secret{{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "keys"}, Data: map[string][]byte{"a": []byte("sk-a")}}}
 	r.Parameters = map[types.NamespacedName]map[string]string{{Namespace: b.ns, Name: "llm"}: {"rateLimitStore": url}}
 	b.translate(r)
 }
@@ -140,11 +142,37 @@ func TestStoreFailureEndsWithTheStoreOrWithTheDataPlane(t *testing.T) {
 	b.expectFailure("True Unreachable")
 
 	// The data plane has been disconnected for almost the five minutes in which its report counts.
+	b.disconnect(298 * time.Second)
+	b.expectNoFailure(conditions.SharedLimitsNote)
+}
+
+// disconnect marks the proxy Pod as having been disconnected for the given duration.
+func (b storeBed) disconnect(ago time.Duration) {
+	b.Helper()
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "pod-0"}}
 	patch := client.MergeFrom(lease.DeepCopy())
-	lease.Spec.HolderIdentity, lease.Spec.RenewTime = new(""), &metav1.MicroTime{Time: time.Now().Add(-298 * time.Second)}
-	if err := b.client.Patch(t.Context(), lease, patch); err != nil {
+	lease.Spec.HolderIdentity, lease.Spec.RenewTime = new(""), &metav1.MicroTime{Time: time.Now().Add(-ago)}
+	if err := b.client.Patch(b.Context(), lease, patch); err != nil {
+		b.Fatal(err)
+	}
+}
+
+func TestAValkeyFailureDoesNotDelayTheCheckForOlderProxyPods(t *testing.T) {
+	t.Parallel()
+	b := newStoreBed(t)
+	b.report("1", valkeyerror.Unreachable)
+	b.expectFailure("True Unreachable")
+	b.disconnect(0)
+	b.get(b.policy)
+	if err := yaml.UnmarshalStrict([]byte(`{apiKeys: {secret: keys}, allowedClients: [a]}`), &b.policy.Spec); err != nil {
 		t.Fatal(err)
 	}
-	b.expectNoFailure(conditions.SharedLimitsNote)
+	if err := b.client.Update(t.Context(), b.policy); err != nil {
+		t.Fatal(err)
+	}
+	b.publishWithStore("redis://valkey")
+	b.expect(b.policy, b.conditions, "Accepted", "which is older than")
+	if result, err := b.writer.ReconcileTokenPolicy(t.Context(), b.policy); err != nil || result.RequeueAfter != 5*time.Second {
+		t.Errorf("the next check is in %s, want 5s: %v", result.RequeueAfter, err)
+	}
 }
