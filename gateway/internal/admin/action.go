@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -153,7 +154,7 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *infe
 			backend.Note, serves = describeCalls(backend.PrefillDecode, operation)
 		}
 		if backend.RequestsPerServer > 0 && operation.Work != inference.NoWork {
-			queue := fmt.Sprintf("the request is queued while every server is running %d requests", backend.RequestsPerServer)
+			queue := "the request is queued while every server is running " + words.Count(backend.RequestsPerServer, "request")
 			if backend.SlotsFollowEngines {
 				queue = "the request is queued while every engine is at capacity"
 			}

@@ -74,6 +74,17 @@ func TestExplainPrefillAndDecode(t *testing.T) {
 	}
 }
 
+func TestExplainAQueueWithOneSlot(t *testing.T) {
+	text, err := os.ReadFile(modelsFile)
+	must(t, err)
+	file := filepath.Join(t.TempDir(), "objects.yaml")
+	must(t, os.WriteFile(file, []byte(strings.ReplaceAll(string(text), "requestsPerServer: 8", "requestsPerServer: 1")), 0o600))
+	e := get[adminapi.Explanation](t, newServer(t, Options{}, file), "/v1/explain?url=llm/v1/completions&model=qwen").Items[0]
+	if got := e.Backends[0].Note; !strings.HasSuffix(got, "every server is running 1 request") {
+		t.Errorf("got the note %q", got)
+	}
+}
+
 func TestExplainPreflights(t *testing.T) {
 	s := newServer(t, Options{}, "testdata/pages.yaml")
 	const byModel, byEngine = "200 the CORS filter of demo/model allows", "0 no CORS filter allows"
