@@ -7,6 +7,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/autoscale"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const fromSpec = "spec.targetRequests"
@@ -57,7 +58,7 @@ func defaultGoal(replica demand.Size) requestTarget {
 }
 
 func describeReplica(size demand.Size) string {
-	return fmt.Sprintf("the %d slots of a replica, %s", size.Slots, size.Origin.Describe())
+	return fmt.Sprintf("the %s of a replica, %s", words.Count(size.Slots, "slot"), size.Origin.Describe())
 }
 
 // applyTo returns the Policy with its Target set. If the request target is not known, the returned Policy keeps the

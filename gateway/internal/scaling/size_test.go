@@ -1,8 +1,12 @@
 package scaling
 
 import (
+	"errors"
+	"fmt"
+	"strings"
 	"testing"
 
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -113,4 +117,15 @@ func TestTheStatusNeverSaysThatFewerWouldDoWhileRequestsWait(t *testing.T) {
 	b.expect("a", 10, 2, "RequestsWait: requests are queued although")
 	b.loadOnSize(2, 0, four)
 	b.expect("a", 10, 2, "fewer replicas would be enough")
+}
+
+func TestMessagesUseTheSingularForOne(t *testing.T) {
+	p, a := pass{scaled: true, rejection: errors.New("no")}, &gangwayv1alpha1.ModelAutoscaler{}
+	p.replicas, p.decision.Replicas, a.Spec.MinReplicas = 2, 1, new(int32(1))
+	got := fmt.Sprint(p.events(a, nil), describeReplica(demand.Size{Slots: 1, Origin: demand.VLLMFlag}))
+	for _, want := range []string{"from 2 to 1 replica, with", "cannot scale from 2 to 1 replica: no", "the 1 slot of a replica"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
 }

@@ -44,7 +44,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondition {
 	case p.inactive != nil:
 		return p.inactive
 	case p.rejection != nil:
-		return failing(gangwayv1alpha1.ReasonUpdateRejected, "cannot scale from %d to %d replicas: %s", p.replicas, p.decision.Replicas, p.rejection)
+		return failing(gangwayv1alpha1.ReasonUpdateRejected, "cannot scale from %d to %s: %s", p.replicas, words.Count(p.decision.Replicas, "replica"), p.rejection)
 	case p.ignoredSchedule != nil:
 		return failing(gangwayv1alpha1.ReasonWindowIgnored, "ignoring the %s: specify another city in the same time zone, or upgrade Gangway", p.ignoredSchedule)
 	case p.capacityProblem != nil:
@@ -80,7 +80,7 @@ func (p pass) stateOfLoad(spec *gangwayv1alpha1.ModelAutoscalerSpec) *readyCondi
 		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas are serving; the others already count as capacity and will handle the backlog",
 			p.serving, d.Replicas)
 	case d.Backlogged > 0 && p.seen.Demand() > enough:
-		return following(gangwayv1alpha1.ReasonScaled, "the backlog exceeds %d requests; replicas will be added unless it clears", enough)
+		return following(gangwayv1alpha1.ReasonScaled, "the backlog exceeds %s; replicas will be added unless it clears", words.Count(enough, "request"))
 	case p.requestsWait() && (d.Falling || p.goal.exceedsSlots()):
 		return p.goal.whyRequestsWait()
 	case p.isAtFloorOfNames(spec):
@@ -145,8 +145,8 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 		if p.decision.Replicas < p.replicas {
 			reason = gangwayv1alpha1.EventScaledDown
 		}
-		message := fmt.Sprintf("scaled %s %q from %d to %d replicas, with %d open and %d waiting requests and a target of %d per replica",
-			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, p.goal.requests)
+		message := fmt.Sprintf("scaled %s %q from %d to %s, with %d open and %d waiting requests and a target of %d per replica",
+			ref.Kind, ref.Name, p.replicas, words.Count(p.decision.Replicas, "replica"), p.seen.Open, p.seen.Waiting, p.goal.requests)
 		if p.seen.TurnedAway > 0 {
 			message += fmt.Sprintf("; %d more would be open if none had been rejected", p.seen.TurnedAway)
 		}
