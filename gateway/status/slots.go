@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // slotsInterval is how often a BackendLBPolicy's Slots condition, which reports how many concurrent requests a server
@@ -71,8 +72,8 @@ func describeServer(size demand.Size) string {
 	case size.Slots == 0:
 		return "no server has reported its concurrency limit yet"
 	case size.IsMean:
-		return fmt.Sprintf("a server runs %d requests on average, %s", size.Slots, size.Origin.Describe())
+		return fmt.Sprintf("a server runs %s on average, %s", words.Count(size.Slots, "request"), size.Origin.Describe())
 	default:
-		return fmt.Sprintf("each server runs %d requests, %s", size.Slots, size.Origin.Describe())
+		return fmt.Sprintf("each server runs %s, %s", words.Count(size.Slots, "request"), size.Origin.Describe())
 	}
 }

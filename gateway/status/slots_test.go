@@ -18,6 +18,8 @@ func TestTheConditionSlotsSaysWhereTheNumberComesFrom(t *testing.T) {
 	}{
 		{demand.Size{}, "Unknown: Service chat: no server has reported its concurrency limit yet"},
 		{demand.Size{Slots: 20, Origin: demand.VLLMFlag, IsMean: true}, "True: Service chat: a server runs 20 requests on average, from --max-num-seqs"},
+		{demand.Size{Slots: 1, Origin: demand.VLLMFlag, IsMean: true}, "True: Service chat: a server runs 1 request on average, from --max-num-seqs"},
+		{demand.Size{Slots: 1, Origin: demand.VLLMFlag}, "True: Service chat: each server runs 1 request, from --max-num-seqs"},
 		{demand.Guess, "False: Service chat: each server runs 256 requests, a guess, because neither a flag nor the engine states a size. " +
 			"Set spec.queue.requestsPerServer"},
 	} {

@@ -316,3 +316,13 @@ func TestLimitsLeaveOutTheYoungest(t *testing.T) {
 		})
 	}
 }
+
+func TestTheEndpointLimitReportsOneAddressInTheSingular(t *testing.T) {
+	r := largeCluster(2, 2)
+	r.EndpointSlices[1].Endpoints = r.EndpointSlices[1].Endpoints[:1]
+	result := New(Options{ControllerName: controllerName, Limits: Limits{Endpoints: 2}}).Translate(r)
+	accepted := result.Routes[RouteName{objectindex.HTTPRoute, objectindex.NameOf(r.HTTPRoutes[1])}][0].Conditions[0]
+	if !strings.HasPrefix(accepted.Message, "The backends have 1 address, and") {
+		t.Errorf("got the message %q", accepted.Message)
+	}
+}

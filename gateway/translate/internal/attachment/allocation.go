@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -222,8 +223,8 @@ func (a *gatewayAllocation) reserveEndpoints(r *routes.Route) report.Problem {
 	}
 	a.isFull = a.isFull || a.limits.Endpoints.IsExceededBy(a.endpoints+count)
 	if a.isFull && count > 0 {
-		return report.Newf(ReasonLimitExceeded, "The backends have %d addresses, and the backends of the Gateway's older routes have %d; the limit is %d; use another Gateway",
-			count, a.endpoints, a.limits.Endpoints)
+		return report.Newf(ReasonLimitExceeded, "The backends have %d %s, and the backends of the Gateway's older routes have %d; the limit is %d; use another Gateway",
+			count, words.Plural(count, "address", "addresses"), a.endpoints, a.limits.Endpoints)
 	}
 	a.endpoints += count
 	a.backends.Insert(added...)
