@@ -1,7 +1,6 @@
 package inference
 
 import (
-	"bytes"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -35,8 +34,7 @@ func EffectsOf(p *payload.Request) Effects {
 		return RunsTools
 	}
 	effects := NoEffects
-	withoutByteOrderMark := p.Data[bytes.IndexByte(p.Data, '{'):]
-	for key, value := range gjson.ParseBytes(withoutByteOrderMark).ForEach {
+	for key, value := range gjson.ParseBytes(p.JSON()).ForEach {
 		switch {
 		case isKey(key, "tools") && hasServerTool(value), isKey(key, "input") && addsServerTool(value):
 			return RunsTools

@@ -229,6 +229,10 @@ func (r *Request) setField(m Field, value Span, elements []int) {
 	}
 }
 
+// JSON returns Data without the byte order mark that can precede it, which JSON parsers do not skip. Spans are
+// positions in Data, not in the result.
+func (r *Request) JSON() []byte { return bytes.TrimPrefix(r.Data, []byte(byteOrderMark)) }
+
 // Span returns the position of a field's value in Data. It is zero if the field is absent.
 func (r *Request) Span(m Field) Span { return r.spans[m] }
 

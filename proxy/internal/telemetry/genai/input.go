@@ -85,7 +85,7 @@ func ReadInput(p *payload.Request, limit int) Content {
 	if p.Form {
 		return e.content(e.form(p.Data))
 	}
-	request := e.object(view(bytes.TrimSpace(p.Data)))
+	request := e.object(view(bytes.TrimSpace(p.JSON())))
 	request.takeString("model")
 	c := Content{
 		system: partList(slices.Concat(e.parts(request.take("system")), e.parts(request.take("instructions")))),

@@ -174,6 +174,14 @@ func TestReadInput(t *testing.T) {
 	}
 }
 
+func TestLeadingBytesDoNotHideAPrompt(t *testing.T) {
+	for _, start := range []string{" \t\r\n", "\ufeff", "\ufeff\r\n "} {
+		c := read(t, start+`{"model":"m","prompt":"hi","seed":1}`+"\r\n", roomy)
+		wantJSON(t, fmt.Sprintf("messages after %q", start), c.Messages(), "["+userText("hi")+"]")
+		wantJSON(t, fmt.Sprintf("parameters after %q", start), c.Parameters(), `{"seed":1}`)
+	}
+}
+
 func TestAFormHasItsFieldsAndTheNamesAndSizesOfItsFiles(t *testing.T) {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
