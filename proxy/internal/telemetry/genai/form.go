@@ -38,8 +38,10 @@ type formField struct {
 // formFields iterates over a form that payload.Scan has validated. Unlike mime/multipart, it does not copy the files.
 func formFields(data []byte) iter.Seq[formField] {
 	return func(yield func(formField) bool) {
-		boundary, rest, _ := bytes.Cut(bytes.TrimLeft(data, "\r\n"), []byte("\r\n"))
-		for encoded := range bytes.SplitSeq(rest, append([]byte("\r\n"), boundary...)) {
+		form := bytes.TrimLeft(data, "\r\n")
+		boundary, _, _ := bytes.Cut(form, []byte("\r\n"))
+		// Each part keeps the line break after its boundary, so only the end of the form can begin with "--".
+		for encoded := range bytes.SplitSeq(form[len(boundary):], append([]byte("\r\n"), boundary...)) {
 			header, content, isField := bytes.Cut(encoded, []byte("\r\n\r\n"))
 			if !isField || bytes.HasPrefix(header, []byte("--")) {
 				return

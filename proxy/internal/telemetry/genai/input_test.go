@@ -206,6 +206,17 @@ func TestAFormHasItsFieldsAndTheNamesAndSizesOfItsFiles(t *testing.T) {
 	wantJSON(t, "omissions", c.Omitted(), `["credentials","media"]`)
 }
 
+func TestAHeaderThatBeginsWithDashesDoesNotEndAForm(t *testing.T) {
+	const part = "--b\r\n--x: y\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n"
+	p, err := payload.Scan(fmt.Appendf(nil, "\r\n"+part+part+"--b--\r\n\r\n", "prompt", "hi", "language", "de"), "multipart/form-data; boundary=b")
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := ReadInput(p, roomy)
+	wantJSON(t, "messages", c.Messages(), "["+userText("hi")+"]")
+	wantJSON(t, "parameters", c.Parameters(), `{"language":"de"}`)
+}
+
 func TestAnUnparsedBodyIsText(t *testing.T) {
 	c := ReadUnparsed([]byte("{\"prompt\":\"a\\n\",\"seed\":NaN}\x00"), roomy)
 	wantJSON(t, "messages", c.Messages(), "["+userText(`{\"prompt\":\"a\\n\",\"seed\":NaN}␀`)+"]")
