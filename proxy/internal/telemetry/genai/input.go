@@ -140,7 +140,7 @@ func ReadUnparsed(data []byte, limit int) Content {
 	if modality := modalityOf(mimeType); modality != "" {
 		p = e.mediaPart(modality, mimeType, len(data))
 	} else {
-		p = e.rawPart(data)
+		p = e.rawPart(e.asUTF8(data))
 	}
 	return e.content(Content{messages: messageList([]message{{role: user, parts: []part{p}}})})
 }
