@@ -235,9 +235,6 @@ func (p *Picker) HasHealthyServer() bool {
 // HasTriedAll reports whether a request has tried every server that could serve it, whether healthy or not.
 func (p *Picker) HasTriedAll(r *Request) bool {
 	within := p.scopeOf(r.Affinity)
-	if within == (scope{}) {
-		return len(r.Tried) >= len(p.config.Servers)
-	}
 	return !slices.ContainsFunc(p.config.Servers, func(s Server) bool { return within.has(&s) && !slices.Contains(r.Tried, s.Record) })
 }
 
