@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -56,7 +57,11 @@ func (r reloadingCredentials) ClientHandshake(ctx context.Context, authority str
 	// Reading before writing surfaces the reason for a rejection, instead of a generic error about a closed connection.
 	first := make([]byte, 1)
 	if _, err := io.ReadFull(secure, first); err != nil {
-		return nil, nil, fmt.Errorf("the control plane rejected the proxy's certificate: %w", err)
+		// crypto/tls has no exported type for an alert from the peer.
+		if alert, ok := errors.AsType[*net.OpError](err); ok && alert.Op == "remote error" {
+			return nil, nil, fmt.Errorf("the control plane rejected the proxy's certificate: %w", err)
+		}
+		return nil, nil, err
 	}
 	return &peekedConn{secure, first}, info, nil
 }

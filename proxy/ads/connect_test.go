@@ -4,6 +4,8 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
+	"io"
 	"net"
 	"net/url"
 	"os"
@@ -154,5 +156,32 @@ func TestCertificatesAreReadForEachConnection(t *testing.T) {
 				expect("Receives the configuration from the control plane")
 			}
 		})
+	}
+}
+
+func TestAClosedConnectionIsNotReportedAsARejectedCertificate(t *testing.T) {
+	certificate, key, err := certutil.GenerateSelfSignedCertKey("gangway", nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	pair, err := tls.X509KeyPair(certificate, key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	directory := t.TempDir()
+	for name, content := range map[string][]byte{"tls.crt": certificate, "tls.key": key, "ca.crt": certificate} {
+		if err := os.WriteFile(filepath.Join(directory, name), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	client, server := net.Pipe()
+	defer client.Close()
+	go func() {
+		defer server.Close()
+		_ = tls.Server(server, &tls.Config{Certificates: []tls.Certificate{pair}, NextProtos: []string{"h2"}, MinVersion: tls.VersionTLS13}).HandshakeContext(t.Context())
+	}()
+	_, _, err = reloadingCredentials{directory: directory}.ClientHandshake(t.Context(), "gangway", client)
+	if !errors.Is(err, io.EOF) || strings.Contains(err.Error(), "certificate") {
+		t.Errorf("got %v, want EOF without a mention of certificates", err)
 	}
 }
