@@ -30,7 +30,7 @@ func NewMetrics(factory promauto.Factory) *Metrics {
 		}, []string{"model", "route", "role"}),
 		duration: factory.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "gangway_proxy_role_request_duration_seconds", Buckets: prometheus.ExponentialBuckets(0.01, 2, 17),
-			Help: "Duration of a call to a prefill or decode server, by error: `none`, `429`, `499` (canceled), `4xx`, `5xx`, or `no_response`.",
+			Help: "Duration of a call to a prefill or decode server, by error: `429`, `499` (canceled), `4xx`, `5xx`, or `no_response`. The `error_type` label is empty for a success.",
 		}, []string{"model", "route", "role", "error_type"}),
 		outcomes: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_prefill_decode_requests_total",

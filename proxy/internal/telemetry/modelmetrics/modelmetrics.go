@@ -69,7 +69,8 @@ func New(registry prometheus.Registerer) *Metrics {
 		PerToken: histogram("gen_ai_server_time_per_output_token_seconds", "Mean time per token in a completed stream, excluding the first token.",
 			[]float64{0.001, 0.005, 0.01, 0.015, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2.5}),
 		Duration: histogram("gen_ai_server_request_duration_seconds", "Time between receiving a model request's headers and completing the response, "+
-			"by error: `none`, `429`, `499` (client disconnected), `4xx`, `5xx`, or `incomplete`.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
+			"by error: `429`, `499` (client disconnected), `4xx`, `5xx`, or `incomplete`. The `error_type` label is empty for a success.",
+			prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
 		QueueWait: histogram("gangway_proxy_queue_wait_seconds", "Time that a request was queued or buffered in the proxy Pod, by priority.",
 			prometheus.ExponentialBuckets(0.01, 3, 11), "priority"),
 		Requests: gauge("gangway_proxy_model_open_requests", "Number of open requests to a model, including waiting requests."),
