@@ -223,7 +223,7 @@ func TestMaxOpenRequests(t *testing.T) {
 		return b, ofAlice
 	}
 	b, _ := start(tokenpolicy.Reject)
-	if h, got := b.expectChat(t, http.StatusTooManyRequests, "{}", asAlice); !strings.Contains(got, "1 open requests") || h.Get("Retry-After") == "" {
+	if h, got := b.expectChat(t, http.StatusTooManyRequests, "{}", asAlice); !strings.Contains(got, "1 open request is") || h.Get("Retry-After") == "" {
 		t.Errorf("got %v %s", h, got)
 	}
 	expectStatus(t, b.begin(t, "80", "GET /v1/models HTTP/1.1\r\nHost: a\r\n"+asAlice+"\r\n\r\n"), http.StatusOK)

@@ -202,7 +202,7 @@ func TestABudgetIsForEachClientWhateverTheScope(t *testing.T) {
 func TestABudgetThatOnlyWarns(t *testing.T) {
 	avoidMidnight()
 	b := newObserved(t, addTokenPolicy(countingSnapshot(t), keeping(t, `"budget":{"per":"Day","tokens":1,"onLimit":"warn"}`), "alice"))
-	for _, want := range []string{"", "ai/p0: budget of 1 tokens per day"} {
+	for _, want := range []string{"", "ai/p0: budget of 1 token per day"} {
 		b.expectChat(t, http.StatusOK, `{}`, asAlice)
 		if got := b.logged(t, http.StatusOK, "").Limit; got != want {
 			t.Errorf("the access log has %q, want %q", got, want)

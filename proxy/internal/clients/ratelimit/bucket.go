@@ -1,6 +1,10 @@
 package ratelimit
 
-import "time"
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/words"
+)
 
 // Limit identifies one of a counter's rate limits, each of which has its own bucket.
 type Limit int
@@ -15,8 +19,9 @@ const (
 
 var periods = [limitCount]time.Duration{time.Minute, time.Minute, time.Hour}
 
-func (l Limit) String() string {
-	return [...]string{"requests per minute", "tokens per minute", "tokens per hour"}[l]
+// Describe returns a rate with the limit's unit, such as "5 requests per minute".
+func (l Limit) Describe(rate int64) string {
+	return words.Count(int(rate), [...]string{"request", "token", "token"}[l]) + " per " + [...]string{"minute", "minute", "hour"}[l]
 }
 
 // Limits holds the rates and the burst allowance that apply to one counter.

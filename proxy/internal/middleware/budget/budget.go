@@ -16,6 +16,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
@@ -116,7 +117,7 @@ func (m *Middleware) checkBudget(req *request.Request, a account.Account, limit 
 	case limit.CostIsSpent(spent):
 		amount = limit.Cost.String()
 	case limit.TokensAreSpent(spent):
-		amount = fmt.Sprint(limit.Tokens, " tokens")
+		amount = words.Count(int(limit.Tokens), "token")
 	default:
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/knownfilters"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware"
@@ -93,12 +94,12 @@ func reject(req *request.Request, a account.Account, refusal *queue.Refusal) err
 	report(req, a, account.Rejected)
 	return &request.Error{
 		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, ByPolicy: true,
-		Message: fmt.Sprintf("the limit of %d open requests is reached; try again when one has finished", a.MaxOpen()),
+		Message: fmt.Sprintf("the limit of %s is reached; try again when one has finished", words.Count(a.MaxOpen(), "open request")),
 		Header:  http.Header{"Retry-After": {request.RetryAfter(refusal)}},
 	}
 }
 
 func report(req *request.Request, a account.Account, action account.Action) {
-	req.Log.Limit = fmt.Sprintf("%s: %d open requests", a.Name, a.MaxOpen())
+	req.Log.Limit = a.Name + ": " + words.Count(a.MaxOpen(), "open request")
 	a.Count(action)
 }

@@ -1,7 +1,6 @@
 package tokenlimit
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -159,7 +158,7 @@ func (a *admission) record(c *counter, action account.Action) {
 }
 
 func (c *counter) exceededLimit() string {
-	return fmt.Sprintf("%d %s", c.wanted.Limits.Rates[c.decision.Limit], c.decision.Limit)
+	return c.decision.Limit.Describe(c.wanted.Limits.Rates[c.decision.Limit])
 }
 
 // Cover raises the request's token reservations if the prompt and the output so far exceed them. It reserves twice the

@@ -177,6 +177,14 @@ func TestBehindAQueueARequestReservesAndCountsOnce(t *testing.T) {
 	})
 }
 
+func TestALimitOfOneIsSingular(t *testing.T) {
+	run(t, func(b *bed) {
+		alice := clientOf("p", tokenpolicy.Config{RequestsPerMinute: 1})
+		b.expect(b.send(alice), admitted)
+		b.expect(b.send(alice), "1 request per minute "+usedUp)
+	})
+}
+
 func TestReservationsAreNoReasonToWarn(t *testing.T) {
 	run(t, func(b *bed) {
 		config := oneAtATime
