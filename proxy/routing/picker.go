@@ -66,6 +66,9 @@ func checkPolicy(p *clusterv3.LoadBalancingPolicy) error {
 	if p == nil {
 		return nil
 	}
+	if len(p.GetPolicies()) == 0 {
+		return errors.New("load_balancing_policy: policies is empty; use override_host")
+	}
 	var override overridehostv3.OverrideHost
 	if err := unpack("load_balancing_policy", p.GetPolicies()[0].GetTypedExtensionConfig().GetTypedConfig(), &override); err != nil {
 		return err

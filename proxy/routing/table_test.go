@@ -207,6 +207,9 @@ func TestRefusedResources(t *testing.T) {
 		},
 		"a domain with another wildcard": {routes: "{name: http, virtual_hosts: [{name: a, domains: ['*-a.b']}]}", want: []string{`domain "*-a.b" has a wildcard`}},
 		"a cluster with another type":    {cluster: "{name: llm, type: STATIC, lb_policy: LEAST_REQUEST}", want: []string{`Cluster "llm": type is STATIC; this proxy supports only EDS`}},
+		"an empty load balancing policy": {
+			cluster: strings.Replace(cluster, "type: EDS", "type: EDS, load_balancing_policy: {}", 1), want: []string{`Cluster "llm": load_balancing_policy: policies is empty`},
+		},
 		"a name instead of an address": {
 			endpoints: strings.Replace(endpoints, "10.0.0.1", "pod.example.com", 1), want: []string{`ClusterLoadAssignment "llm": address is TCP "pod.example.com"; use TCP and an IP address`},
 		},
