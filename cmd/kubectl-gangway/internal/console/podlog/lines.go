@@ -1,10 +1,12 @@
 package podlog
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/bundle/redact"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secretmask"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 )
@@ -17,7 +19,12 @@ const (
 	// maxLineBytes is the length at which a line is truncated. It is long enough for the line in which vLLM lists its
 	// configuration.
 	maxLineBytes = 8 << 10
+	// maxKeyLines limits how many lines are masked after the start of a private key, so that a missing END marker does
+	// not hide the rest of the log. An 8192-bit RSA key has about 100 lines.
+	maxKeyLines = 128
 )
+
+var keyMarker = regexp.MustCompile(`-----(BEGIN|END) [A-Z ]*PRIVATE KEY-----`)
 
 // Line is one line of a log, as plain text.
 type Line struct {
@@ -41,6 +48,9 @@ type lines struct {
 	// hasReturned is true after a carriage return. The next character then restarts the current line, as in a progress
 	// bar.
 	hasReturned bool
+	// keyLinesLeft is positive inside a private key. The filter sees one line at a time, so it recognizes only the key's
+	// first line.
+	keyLinesLeft int
 }
 
 type line struct {
@@ -71,6 +81,7 @@ func (l *lines) Write(p []byte) (int, error) {
 
 func (l *lines) endLine() {
 	l.kept, l.bytes = append(l.kept, line{text: l.openText(), rawBytes: len(l.open)}), l.bytes+len(l.open)
+	l.trackKey()
 	l.open, l.isCut, l.hasReturned = l.open[:0], false, false
 	for len(l.kept) > MaxLines || l.bytes > maxBytes {
 		l.bytes, l.dropped = l.bytes-l.kept[0].rawBytes, l.dropped+1
@@ -78,7 +89,21 @@ func (l *lines) endLine() {
 	}
 }
 
+// trackKey records whether the line after the current one is part of a private key.
+func (l *lines) trackKey() {
+	l.keyLinesLeft = max(l.keyLinesLeft-1, 0)
+	for _, marker := range keyMarker.FindAllSubmatch(l.open, -1) {
+		l.keyLinesLeft = 0
+		if string(marker[1]) == "BEGIN" {
+			l.keyLinesLeft = maxKeyLines
+		}
+	}
+}
+
 func (l *lines) openText() string {
+	if l.keyLinesLeft > 0 {
+		return redact.Placeholder
+	}
 	if l.isCut {
 		return string(l.open) + " …"
 	}

@@ -130,6 +130,24 @@ func TestLinesReadAsInATerminal(t *testing.T) {
 	}
 }
 
+func TestAPrivateKeyIsMaskedUpToItsEnd(t *testing.T) {
+	const begin, end = "-----BEGIN RSA PRIVATE KEY-----", "-----END RSA PRIVATE KEY-----"
+	for log, want := range map[string]string{
+		"x\n" + begin + "\nabc\n" + end + "\ny\n": "x\nREDACTED\nREDACTED\nREDACTED\ny",
+		begin + "\nabc":                                  "REDACTED\nREDACTED",
+		begin + "abc" + end + "\ny\n":                    "REDACTED\ny",
+		"expected " + begin + strings.Repeat("\ny", 129): "expected " + strings.Repeat("REDACTED\n", 129) + "y",
+	} {
+		var l lines
+		for i := range len(log) {
+			fmt.Fprint(&l, log[i:i+1])
+		}
+		if all, _ := l.read(newFilter); textOf(all) != want {
+			t.Errorf("%q\n got %q\nwant %q", log, textOf(all), want)
+		}
+	}
+}
+
 func TestOnlyTheEndOfALogIsKept(t *testing.T) {
 	for _, length := range []int{1, 1000, 10 * maxLineBytes} {
 		var l lines
