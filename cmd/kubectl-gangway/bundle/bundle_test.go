@@ -116,10 +116,13 @@ func create(t *testing.T, objects ...client.Object) {
 }
 
 // startKubelet starts the part of a kubelet that returns logs, and returns the name of its Node. Each log contains the
-// secret.
+// secret, and the log of a Pod named verbose has as many lines as the request allows.
 func startKubelet(t *testing.T) string {
 	t.Helper()
 	kubelet := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if lines, _ := strconv.Atoi(r.URL.Query().Get("tailLines")); strings.Contains(r.URL.Path, "/verbose/") {
+			fmt.Fprint(w, strings.Repeat("line\n", lines-3))
+		}
 		fmt.Fprintf(w, "log %s previous=%s\nconnecting with %s\nas JSON: %q\n", r.URL.Path, r.URL.Query().Get("previous"), secret, secret)
 	}))
 	t.Cleanup(kubelet.Close)
@@ -301,6 +304,23 @@ func TestBundleHasTheDownloadWithoutItsToken(t *testing.T) {
 		if strings.Contains(content, "planted") {
 			t.Errorf("%s contains a secret:\n%s", name, content)
 		}
+	}
+}
+
+func TestALogThatReachesTheLineLimitIsListedAsShortened(t *testing.T) {
+	namespace, node := server.Namespace(t, nil), startKubelet(t)
+	ms := gangwaytesting.MakeModelServing("sample").Namespace(namespace).UID("").Generation(0).Role(gangwaytesting.MakeRole("a").Obj()).Obj()
+	create(t, ms)
+	for _, name := range []string{"verbose", "quiet"} {
+		p := pod(namespace, name, node, map[string]string{names.LabelModelServing: "sample"})
+		p.OwnerReferences = []metav1.OwnerReference{names.OwnerReference(ms)}
+		create(t, p)
+	}
+
+	t.Chdir(t.TempDir())
+	out, errOut, code := run(t, server.KubeConfig(t, "admin", "system:masters"), namespace, "ms/sample")
+	if code != 0 || !strings.Contains(out, "verbose/server.log: the last lines") || strings.Contains(out, "quiet/server.log: the last lines") {
+		t.Errorf("exit code %d, stderr %q, stdout:\n%s", code, errOut, out)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -113,7 +114,9 @@ func (b *bundle) read(ctx context.Context, l containerLog) (text string, shorten
 		return "", false, err
 	}
 	defer stream.Close() //nolint:errcheck // Read only.
-	return readEnd(stream, maxLogSize)
+	text, shortened, err = readEnd(stream, maxLogSize)
+	// The kubelet does not report whether TailLines has dropped anything, so assume that it has if the limit is reached.
+	return text, shortened || strings.Count(text, "\n") >= maxLogLines, err
 }
 
 // readEnd reads the whole stream and returns at most its last limit bytes. If it truncates the text, it also drops the
