@@ -3,7 +3,6 @@ package diagnosis
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -15,6 +14,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -22,18 +22,15 @@ import (
 // healthy model can wait.
 func (a *Result) addQueues(ctx context.Context, c client.Reader, m evidence.Model) error {
 	model := m.View().ID
-	var policies gangwayv1alpha1.BackendLBPolicyList
-	switch err := c.List(ctx, &policies, client.InNamespace(model.Namespace)); {
+	var list gangwayv1alpha1.BackendLBPolicyList
+	switch err := c.List(ctx, &list, client.InNamespace(model.Namespace)); {
 	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The model's state does not depend on these policies.
 		return nil
 	case err != nil:
 		return fmt.Errorf("list BackendLBPolicies: %w", err)
 	}
-	isModel := func(t gatewayv1.LocalPolicyTargetReferenceWithSectionName) bool {
-		return string(t.Kind) == model.APIKind() && string(t.Name) == model.Name
-	}
-	for i := range policies.Items {
-		if p := &policies.Items[i]; p.Spec.Queue != nil && slices.ContainsFunc(p.Spec.TargetRefs, isModel) {
+	for i := range list.Items {
+		if p := &list.Items[i]; p.Spec.Queue != nil && hasAnyTarget(p, policies.BackendTargets(model)...) {
 			a.Findings = append(a.Findings, queueFinding(p))
 		}
 	}
