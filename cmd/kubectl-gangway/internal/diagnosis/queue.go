@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -65,7 +66,8 @@ func queueFinding(p *gangwayv1alpha1.BackendLBPolicy) explain.Finding {
 		return f
 	}
 	q := p.Spec.Queue
-	f.State = fmt.Sprintf("each server runs %d requests; additional requests are queued in the Gateway for up to %s", q.RequestsPerServer, q.Timeout)
+	f.State = fmt.Sprintf("each server runs %s; additional requests are queued in the Gateway for up to %s",
+		words.Count(int(q.RequestsPerServer), "request"), q.Timeout)
 	if q.RequestsPerServer == 0 {
 		f.State = fmt.Sprintf("while the engines are at capacity, requests are queued in the Gateway for up to %s", q.Timeout)
 		f.Why = append(f.Why, slotsOf(p)...)

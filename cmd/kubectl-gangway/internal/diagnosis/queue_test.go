@@ -35,3 +35,9 @@ func TestWhyFindsAQueueOnTheModelsService(t *testing.T) {
 		}
 	}
 }
+
+func TestAQueueWithOneRequestPerServer(t *testing.T) {
+	if got := queueFinding(acceptedQueue(t, "kind: Service, name: own", 1)).State; !strings.HasPrefix(got, "each server runs 1 request;") {
+		t.Errorf("got %q", got)
+	}
+}
