@@ -23,6 +23,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // maxEvents limits the Events that are shown for a model to a number that fits on one screen.
@@ -86,8 +89,10 @@ func Inspect(ctx context.Context, from client.Reader, observed evidence.Model) (
 	if s := observed.ModelServing; s != nil {
 		obj, conditions = s.ModelServing, s.ModelServing.Status.Conditions
 		out.Description, out.PodsWithLogs = modeldetails.OfModelServing(s), withDownloads(s.Pods, s.Weights)
+		update := updateRevision(s)
 		isEarlier = func(pod *corev1.Pod) bool {
-			return out.Status.Rollout != "" && names.Revision(obj.GetName(), pod.Labels[names.LabelRevision]) != s.ModelServing.Status.UpdateRevision
+			return out.Status.Rollout != "" &&
+				!update.Matches(pod.Labels[names.LabelRole], pod.Labels[names.LabelRevision], pod.Labels[names.LabelRoleTemplateHash])
 		}
 	} else {
 		obj, conditions = observed.VLLMService.VLLMService, observed.VLLMService.VLLMService.Status.Conditions
@@ -115,6 +120,19 @@ func withDownloads(pods []*corev1.Pod, download weightsjob.Observed) []*corev1.P
 		}
 	}
 	return pods
+}
+
+// updateRevision returns the revision that is being rolled out. Its template is set only for a RoleRollingUpdate, which
+// keeps the Pods of unchanged roles. Without a template, Pods match by their revision label only.
+func updateRevision(s *state.Snapshot) *state.Revision {
+	ms := s.ModelServing
+	update := &state.Revision{Hash: names.RevisionHash(ms.Name, ms.Status.UpdateRevision)}
+	for _, r := range s.Revisions {
+		if r.Name == names.RevisionName(ms.Name, ms.Status.UpdateRevision) && rollout.IsRoleRollingUpdate(&ms.Spec) {
+			update.Template, _ = revision.Decode(r)
+		}
+	}
+	return update
 }
 
 // currentTemplate returns the pod-template-hash of the newest ReplicaSet of a VLLMService's Deployment, or "" if it

@@ -10,7 +10,9 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -89,5 +91,26 @@ func TestARollbackMakesAnOldReplicaSetTheCurrentOne(t *testing.T) {
 	}
 	if got := currentTemplate(t.Context(), objects, &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "llm"}}); got != "good" {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestOnlyPodsThatARolloutReplacesAreEarlier(t *testing.T) {
+	for strategy, want := range map[workloadv1alpha1.RolloutStrategyType]map[string]bool{
+		workloadv1alpha1.RoleRollingUpdate:         {"llm-0-a-0-0": true, "llm-0-b-0-0": false},
+		workloadv1alpha1.ServingGroupRollingUpdate: {"llm-0-a-0-0": true, "llm-0-b-0-0": true},
+	} {
+		ms := gangwaytesting.MakeModelServing("llm").Replicas(1).Role(gangwaytesting.MakeRole("a").Obj()).Role(gangwaytesting.MakeRole("b").Obj())
+		f := fixture.New(t, ms.Rollout(strategy).Paused(true)).Converge()
+		gangwaytesting.ChangeSpec(f.ModelServing, "image", "a", "2")
+		f.Reconcile()
+		f.Reconcile()
+		found, err := Inspect(t.Context(), &kubetest.Cache{}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
+		got := map[string]bool{}
+		for name, pod := range found.Pods {
+			got[name] = pod.IsEarlier
+		}
+		if err := errors.Join(err, gangwaytesting.Equal(want, got)); err != nil {
+			t.Errorf("%s: %v", strategy, err)
+		}
 	}
 }
