@@ -33,6 +33,7 @@ func TestTypes(t *testing.T) {
 		"A100 (nvidia.com/gpu, MIG slice 1g.5gb)":  "nvidia.com/gpu nvidia.com/gpu.product=A100-MIG-1g.5gb",
 		"a100 (nvidia.com/gpu, MIG slice 2g.10gb)": "nvidia.com/gpu cloud.google.com/gke-accelerator=a100 cloud.google.com/gke-gpu-partition-size=2g.10gb",
 
+		"l4 (nvidia.com/gpu, time-sliced share)":                "nvidia.com/gpu karpenter.k8s.aws/instance-gpu-name=l4 karpenter.k8s.aws/instance-gpu-count=1",
 		"A100 (nvidia.com/mig-3g.40gb, MIG slice 3g.40gb)":      "nvidia.com/mig-3g.40gb nvidia.com/gpu.product=A100",
 		"T4 (nvidia.com/gpu, time-sliced share, 1 of 4)":        "nvidia.com/gpu nvidia.com/gpu.product=T4-SHARED nvidia.com/gpu.replicas=4",
 		"T4 (nvidia.com/gpu.shared, time-sliced share, 1 of 2)": "nvidia.com/gpu.shared nvidia.com/gpu.product=T4 nvidia.com/gpu.replicas=2",

@@ -39,7 +39,7 @@ func nodesOfCluster(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 			// The kubelet keeps listing a resource after its device plugin has stopped offering it, so skip resources
 			// without any GPUs.
 			if *n.Total > 0 {
-				t := typeOf(resource, node.Labels)
+				t := typeOf(resource, node.Node)
 				byType[t] = append(byType[t], n)
 			}
 		}
@@ -61,7 +61,7 @@ func nodesOfPods(in Input, idle map[modelinfo.ID]bool) map[Type][]Node {
 	for name, pods := range podsByNode {
 		addDevices(byType, in, name, nil, 0, idle)
 		for resource, list := range holdersOf(in.DRA, pods, idle) {
-			t := typeOf(resource, nil)
+			t := typeOf(resource, &corev1.Node{})
 			byType[t] = append(byType[t], newNode(name, list))
 		}
 	}

@@ -38,9 +38,9 @@ func (t Type) compare(other Type) int {
 	return cmp.Or(cmp.Compare(t.Resource, other.Resource), cmp.Compare(t.Product, other.Product), cmp.Compare(t.Part, other.Part))
 }
 
-// typeOf returns the Type of a GPU resource on a node with the given labels.
-func typeOf(resource corev1.ResourceName, labels map[string]string) Type {
-	gpu := gpulabels.Read(resource, labels)
+// typeOf returns the Type of a GPU resource on a node.
+func typeOf(resource corev1.ResourceName, node *corev1.Node) Type {
+	gpu := gpulabels.OfNode(resource, node)
 	var parts []string
 	if gpu.Slice != "" {
 		parts = append(parts, gpu.Slice)
