@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
@@ -56,6 +57,27 @@ func TestBothMechanismsInOneCluster(t *testing.T) {
 	}
 	hold("shared", "sliced", "gpu-0-mig-1g10gb-0", sharers...)
 	gangwaytesting.Golden(t, "testdata/dra-wide.txt", []byte(output(t, c, "wide")))
+}
+
+func TestASharedGPUIsStoppingOnlyIfAllOfItsPodsAre(t *testing.T) {
+	for terminating, want := range map[[2]bool]string{{true, false}: "", {false, true}: "", {true, true}: "stopping"} {
+		c := &gpustest.Cluster{}
+		c.Node("node", gpustest.NVIDIA, 1)
+		c.WithDRA()
+		var sharers []*corev1.Pod
+		for _, isTerminating := range terminating {
+			pod := c.Pod("research/job/shared", "node", corev1.ResourceCPU, 1)
+			pod.Spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimName: new("shared")}}
+			if isTerminating {
+				pod.DeletionTimestamp = &metav1.Time{}
+			}
+			sharers = append(sharers, pod)
+		}
+		c.DRA.Claims = append(c.DRA.Claims, *nvidia.Allocated("research", "shared", "node", []string{"gpu-0"}, sharers...))
+		if h := allocation.Of(c.Input()).Pools[0].Holders[0]; h.State() != want || h.GPUs != 1 || h.Pods != 2 {
+			t.Errorf("terminating Pods %v: got %+v, want the state %q", terminating, h, want)
+		}
+	}
 }
 
 func TestAUserWhoMayNotListSlicesGetsANote(t *testing.T) {

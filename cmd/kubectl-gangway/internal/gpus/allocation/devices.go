@@ -122,7 +122,7 @@ func groupDevices(resources *capacity.DRA, node string, idle map[modelinfo.ID]bo
 	}
 	// Pods that share a ResourceClaim hold the same devices. Count each device once per owner, and once for the node.
 	ofOwner := map[modelinfo.ID][]*dra.Device{}
-	for _, h := range resources.Holdings(node) {
+	for _, h := range terminatingLast(resources.Holdings(node)) {
 		owner, gpus := capacity.OwnerOf(h.Holder), map[*deviceGroup]int64{}
 		for _, d := range h.Devices {
 			if !d.IsGPU() {
@@ -143,6 +143,20 @@ func groupDevices(resources *capacity.DRA, node string, idle map[modelinfo.ID]bo
 		}
 	}
 	return groups, held
+}
+
+// terminatingLast moves the holdings of terminating Pods to the end. A shared device is counted for its first holder, so
+// it then counts as stopping only if all of the owner's Pods that hold it are terminating.
+func terminatingLast(all []capacity.Holding) []capacity.Holding {
+	var running, terminating []capacity.Holding
+	for _, h := range all {
+		if h.Holder.DeletionTimestamp == nil {
+			running = append(running, h)
+		} else {
+			terminating = append(terminating, h)
+		}
+	}
+	return append(running, terminating...)
 }
 
 func hasDevice(all []*dra.Device, d *dra.Device) bool {
