@@ -105,6 +105,7 @@ func TestTheEngineGetsThePasswordOfTheProxyOnlyIfItLeavesTheCompany(t *testing.T
 	}
 	w.must(gangwaytesting.Equal(nil, sourceOfProxy(qwen)))
 	w.must(gangwaytesting.Equal("s3", sourceOfProxy("s3://models/support-8b", "--like="+qwen).SecretKeyRef.Name))
+	w.serve(append(flags, qwen, "--", "--tokenizer="+qwen)...).succeeds("downloads it again", "secretKeyRef")
 
 	w.serveAdapter("org/sql", nil)
 	w.must(gangwaytesting.Equal(nil, sourceOfProxy("org/sql")))

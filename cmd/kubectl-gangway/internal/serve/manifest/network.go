@@ -48,7 +48,7 @@ func (c *Choices) chooseNetwork() error {
 	if slices.ContainsFunc(c.Env, func(v Variable) bool { return strings.EqualFold(v.Name, ProxyVariable) }) {
 		return fmt.Errorf("both --proxy and --env set %s: remove one of them", ProxyVariable)
 	}
-	engineCallsHub := len(c.downloadsOfEngine()) > 0
+	engineCallsHub := len(c.downloadsOfEngine()) > 0 || c.namesModelTwice()
 	isSkipped := c.skipProxyForBucket(engineCallsHub)
 	if isSkipped {
 		return nil
