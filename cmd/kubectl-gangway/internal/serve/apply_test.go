@@ -211,7 +211,14 @@ func TestTokenIsStoredOnlyOnRequest(t *testing.T) {
 	w.serve(qwen, "--wait=false", "--store-token").fails("contains different credentials")
 
 	t.Setenv("HF_ENDPOINT", strings.Replace(w.hubURL, "//", "//user:secret-word@", 1))
-	w.serve(qwen, "--dry-run").succeeds(`--from-literal=HF_ENDPOINT="$HF_ENDPOINT"`, "secretName:").lacks("secret-word", "name: HF_ENDPOINT")
+	w.serve(qwen, "--dry-run").succeeds(`--from-literal=HF_ENDPOINT="${HF_ENDPOINT:?}"`, "secretName:").lacks("secret-word", "name: HF_ENDPOINT")
+}
+
+func TestSuggestedCommandDoesNotStoreAnEmptyToken(t *testing.T) {
+	w := newWorld(t)
+	t.Setenv("HF_TOKEN", "")
+	t.Setenv("HUGGING_FACE_HUB_TOKEN", token)
+	w.serve("meta-llama/Llama-3.1-8B-Instruct", "--wait=false").fails(`--from-literal=HF_TOKEN="${HF_TOKEN:?}"`)
 }
 
 func TestPublicGatewayNeedsKeys(t *testing.T) {

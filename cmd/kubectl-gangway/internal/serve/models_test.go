@@ -159,7 +159,7 @@ func TestNotes(t *testing.T) {
 		"Qwen/Qwen3-8B --share-gpus --claim=models":                                  {"yieldSeconds: 30", "at every cold start"},
 		"Qwen/Qwen3-8B --share-gpus --replicas=3":                                    {"yield their GPUs for only one of the 3 replicas", "maxSurge"},
 		"openai-community/gpt2":                                                      {"supports only text completion", "parser"},
-		"meta-llama/Llama-3.3-70B-Instruct":                                          {`create secret generic hugging-face -n ` + w.namespace + ` --from-literal=HF_TOKEN="$HF_TOKEN"`, "will fail"},
+		"meta-llama/Llama-3.3-70B-Instruct":                                          {`create secret generic hugging-face -n ` + w.namespace + ` --from-literal=HF_TOKEN="${HF_TOKEN:?}"`, "will fail"},
 		"meta-llama/Llama-3.1-8B-Instruct":                                           {"without a token, only the file sizes are known", "will fail"},
 		"Qwen/Qwen3-8B":                                                              {"add --context-length=32768", "secretName"},
 		"Qwen/Qwen3-8B --context-length=32768":                                       {"- --max-model-len=32768", "=auto"},

@@ -45,13 +45,14 @@ func (r *runner) withAccess(m *model.Model) (manifest.Options, error) {
 }
 
 // secretCommand returns the kubectl command that creates the Secret with the user's Hugging Face credentials. The
-// command refers to the user's environment variable, and never contains its value.
+// command refers to the user's environment variable, and never contains its value. It fails if the variable is unset,
+// as it is after hf auth login, instead of storing an empty token.
 func (r *runner) secretCommand(c *manifest.Choices) string {
 	key := tokenKey
 	if r.hub.HasPassword() {
 		key = endpointKey
 	}
-	return fmt.Sprintf(`%s --from-literal=%s="$%[2]s"`, r.kubectl(c.Namespace, "create", "secret", "generic", c.Secret), key)
+	return fmt.Sprintf(`%s --from-literal=%s="${%[2]s:?}"`, r.kubectl(c.Namespace, "create", "secret", "generic", c.Secret), key)
 }
 
 // secretToWrite returns the Secret to create or update for --store-token, or nil if nothing needs to be written.
