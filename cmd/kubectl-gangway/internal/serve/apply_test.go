@@ -214,6 +214,16 @@ func TestTokenIsStoredOnlyOnRequest(t *testing.T) {
 	w.serve(qwen, "--dry-run").succeeds(`--from-literal=HF_ENDPOINT="${HF_ENDPOINT:?}"`, "secretName:").lacks("secret-word", "name: HF_ENDPOINT")
 }
 
+func TestTokenIsAddedToASecretWithoutCredentials(t *testing.T) {
+	w := newWorld(t)
+	t.Setenv("HF_TOKEN", token)
+	w.create(object("Secret", "download", "stringData", "HTTPS_PROXY", "http://127.0.0.1:1"))
+	w.serve(qwen, "--wait=false", "--store-token", "--secret=download").succeeds("secret/download contains your token")
+	var secret corev1.Secret
+	w.must(server.Client.Get(t.Context(), client.ObjectKey{Namespace: w.namespace, Name: "download"}, &secret))
+	w.must(gangwaytesting.Equal([]string{token, "http://127.0.0.1:1"}, []string{string(secret.Data["HF_TOKEN"]), string(secret.Data["HTTPS_PROXY"])}))
+}
+
 func TestSuggestedCommandDoesNotStoreAnEmptyToken(t *testing.T) {
 	w := newWorld(t)
 	t.Setenv("HF_TOKEN", "")

@@ -76,16 +76,18 @@ func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev
 	}
 	// Replace the token and the endpoint together, so that a new token is never sent to the endpoint that was stored
 	// with an earlier token.
-	data := r.hub.Credentials()
+	data, hasCredentials := r.hub.Credentials(), false
 	for key, value := range secret.Data {
-		if key != tokenKey && key != endpointKey {
+		if key == tokenKey || key == endpointKey {
+			hasCredentials = true
+		} else {
 			data[key] = value
 		}
 	}
 	if maps.EqualFunc(secret.Data, data, bytes.Equal) {
 		return nil, nil
 	}
-	if !isMissing && !r.overwrite {
+	if hasCredentials && !r.overwrite {
 		return nil, fmt.Errorf("the Secret %q contains different credentials, which other models may use: "+
 			"omit --store-token, specify another Secret with --secret, or add --overwrite", c.Secret)
 	}
