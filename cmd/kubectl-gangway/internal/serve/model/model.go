@@ -192,11 +192,11 @@ func (m *Model) IsNamed(words ...string) bool {
 }
 
 // IsVersionOf reports whether the model appears to be the given repository's model, a copy of it, or a quantized
-// version of it. Such versions either name the original in their model card, or add a format suffix to its name. A
-// fine-tuned model that names the repository as its base also matches.
+// version of it. Such versions either name the original in their model card, or add a format suffix to its name. The
+// model card counts only for a quantized model, because a fine-tuned model also names its base there.
 func (m *Model) IsVersionOf(repository string) bool {
 	own, other := strings.ToLower(path.Base(m.Model)), strings.ToLower(path.Base(repository))
-	return strings.EqualFold(m.Base, repository) || formatSuffix.ReplaceAllString(own, "") == formatSuffix.ReplaceAllString(other, "")
+	return m.Format != "" && strings.EqualFold(m.Base, repository) || formatSuffix.ReplaceAllString(own, "") == formatSuffix.ReplaceAllString(other, "")
 }
 
 // formatSuffix matches the part of a model name that begins with a weight format, such as "-fp8-dynamic" or "-awq".

@@ -128,3 +128,21 @@ func TestOneCopyOfTheWeightsCounts(t *testing.T) {
 		}
 	}
 }
+
+func TestAFineTunedModelIsNotAVersionOfItsBase(t *testing.T) {
+	const base = "Qwen/Qwen3-8B-Base"
+	for _, tt := range []struct {
+		name, format string
+		want         bool
+	}{
+		{"Qwen/Qwen3-8B", "", false},
+		{"org/qwen3-8b-base", "", true},
+		{"org/small", "awq", true},
+	} {
+		m := &Model{Base: base, Format: tt.format}
+		m.Model = tt.name
+		if got := m.IsVersionOf(base); got != tt.want {
+			t.Errorf("%s: got %t", tt.name, got)
+		}
+	}
+}
