@@ -3,19 +3,34 @@ package shell
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// Kubectl returns a kubectl command for the given namespace that repeats the user's --kubeconfig and --context flags.
-// It omits -n if the namespace is the kubeconfig's current default and the user did not pass -n, so the command is
-// meant to be run right away.
+// Kubectl returns a kubectl command for the given namespace that repeats the flags with which the user selected a
+// cluster and an identity, except for credentials such as --token. It omits -n if the namespace is the kubeconfig's
+// current default and the user did not pass -n, so the command is meant to be run right away.
 func Kubectl(o *cli.Options, namespace string, args ...string) string {
 	if own, isFlag, _ := o.Config.ToRawKubeConfigLoader().Namespace(); !isFlag && namespace == own {
 		namespace = ""
 	}
+	args = slices.Clone(args)
+	repeat := func(flag string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				args = append(args, flag+"="+value)
+			}
+		}
+	}
+	repeat("--cluster", *o.Config.ClusterName)
+	repeat("--server", *o.Config.APIServer)
+	repeat("--user", *o.Config.AuthInfoName)
+	repeat("--as", *o.Config.Impersonate)
+	repeat("--as-uid", *o.Config.ImpersonateUID)
+	repeat("--as-group", *o.Config.ImpersonateGroup...)
 	return Cluster{*o.Config.KubeConfig, *o.Config.Context}.Kubectl(namespace, args...)
 }
 
