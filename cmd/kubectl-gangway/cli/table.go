@@ -48,12 +48,13 @@ func (t Table) Write(w io.Writer, width int) {
 			if widths[column] == 0 {
 				continue
 			}
-			if c.Text != "" {
+			if c.Text != "" && (width <= 0 || used < width) {
 				text := c.Text
-				if used += pad; width > 0 && used+len([]rune(text)) > width {
-					text = string([]rune(text)[:max(width-used-1, 0)]) + "…"
+				if left := width - used; width > 0 && pad+len([]rune(text)) > left {
+					pad = min(pad, left-1)
+					text = string([]rune(text)[:left-pad-1]) + "…"
 				}
-				used += len([]rune(text))
+				used += pad + len([]rune(text))
 				if c.Paint != nil {
 					text = c.Paint(text)
 				}
