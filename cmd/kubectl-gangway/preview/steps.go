@@ -10,6 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -138,7 +139,7 @@ func otherWrites(f *forecast.Forecast, podsChange bool) string {
 		all = append(all, fmt.Sprintf("%d adopted", adopted))
 	}
 	if n := len(podGroups); n > 0 && !podsChange {
-		all = append(all, fmt.Sprintf("%d PodGroups updated", n))
+		all = append(all, words.Count(n, "PodGroup")+" updated")
 	}
 	return strings.Join(all, ", ")
 }
