@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -146,6 +147,9 @@ func (p *printer) value(v any) string {
 			return err.Error()
 		}
 		text = string(data)
+	}
+	if words.Printable(text) != text {
+		text = strconv.Quote(text)
 	}
 	if runes := []rune(text); !p.wide && len(runes) > maxValue {
 		return string(runes[:maxValue]) + "..."
