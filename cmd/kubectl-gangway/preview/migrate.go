@@ -88,8 +88,11 @@ func removeField(value any, path fieldpath.Path) any {
 	return value
 }
 
-// matches reports whether a list item has the key values that a path element specifies.
+// matches reports whether a list item has the key values that a path element specifies or, in a set, is that element.
 func matches(item any, element fieldpath.PathElement) bool {
+	if element.Value != nil {
+		return fields.Equal(item, (*element.Value).Unstructured())
+	}
 	values, ok := item.(map[string]any)
 	if !ok || element.Key == nil {
 		return false
