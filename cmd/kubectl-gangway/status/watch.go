@@ -64,6 +64,9 @@ func (r *runner) follow(ctx context.Context, args []string) error {
 				_, _ = io.WriteString(r.Out, clearScreen)
 			}
 			if !encoded || !bytes.Equal(last, out.Bytes()) {
+				if r.output == "yaml" && !first {
+					fmt.Fprintln(r.Out, "---")
+				}
 				_, _ = r.Out.Write(out.Bytes())
 			}
 			last = out.Bytes()

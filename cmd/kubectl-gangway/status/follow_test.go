@@ -1,0 +1,99 @@
+package status
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// changingCluster is a mock API server whose ModelServings change after each list.
+type changingCluster struct {
+	client.WithWatch
+	// lists holds the space-separated names that each list returns. One more list interrupts the command.
+	lists     []string
+	interrupt func()
+	forbids   func(client.ObjectList) bool
+	// endsWatches is true if each watch ends without an event.
+	endsWatches bool
+}
+
+func isModelServings(list client.ObjectList) bool {
+	_, is := list.(*workloadv1alpha1.ModelServingList)
+	return is
+}
+
+func (c *changingCluster) authorize(list client.ObjectList) error {
+	if c.forbids != nil && c.forbids(list) {
+		return apierrors.NewForbidden(schema.GroupResource{Resource: "models"}, "", errors.New("no role"))
+	}
+	return nil
+}
+
+func (c *changingCluster) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	if models, is := list.(*workloadv1alpha1.ModelServingList); is {
+		if len(c.lists) == 0 {
+			c.interrupt()
+			return nil
+		}
+		for name := range strings.FieldsSeq(c.lists[0]) {
+			models.Items = append(models.Items, *gangwaytesting.MakeModelServing(name).Obj())
+		}
+		c.lists = c.lists[1:]
+	}
+	return c.authorize(list)
+}
+
+func (c *changingCluster) Watch(ctx context.Context, list client.ObjectList, _ ...client.ListOption) (watch.Interface, error) {
+	if err := c.authorize(list); err != nil || c.endsWatches {
+		return watch.NewEmptyWatch(), err
+	}
+	w := watch.NewRaceFreeFake()
+	go func() {
+		defer w.Stop()
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(time.Second):
+				w.Modify(&workloadv1alpha1.ModelServing{})
+			}
+		}
+	}()
+	return w, nil
+}
+
+// follow runs status --all-namespaces --watch in simulated time, and writes both output streams to out.
+func (c *changingCluster) follow(t *testing.T, out io.Writer, output string) (err error) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		c.interrupt = cancel
+		r := runner{Options: cli.NewOptions(genericiooptions.IOStreams{Out: out, ErrOut: out}), client: c, output: output, allNamespaces: true}
+		err = r.follow(ctx, nil)
+	})
+	return err
+}
+
+func TestWatchSeparatesYAMLDocuments(t *testing.T) {
+	var out bytes.Buffer
+	err := (&changingCluster{lists: []string{"a", "a", "b"}}).follow(t, &out, "yaml")
+	if documents := strings.Split(out.String(), "---\n"); err != nil || len(documents) != 2 || !strings.Contains(documents[1], "name: b") {
+		t.Errorf("want two documents, got error %v and:\n%s", err, &out)
+	}
+}
