@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"os"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -95,5 +96,33 @@ func TestWatchSeparatesYAMLDocuments(t *testing.T) {
 	err := (&changingCluster{lists: []string{"a", "a", "b"}}).follow(t, &out, "yaml")
 	if documents := strings.Split(out.String(), "---\n"); err != nil || len(documents) != 2 || !strings.Contains(documents[1], "name: b") {
 		t.Errorf("want two documents, got error %v and:\n%s", err, &out)
+	}
+}
+
+// screen records the output for a terminal.
+type screen struct {
+	bytes.Buffer
+	terminal *os.File
+}
+
+func (s *screen) Fd() uintptr { return s.terminal.Fd() }
+
+func TestWatchKeepsNotesOnTheScreen(t *testing.T) {
+	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
+	if err != nil {
+		t.Skip(err)
+	}
+	t.Cleanup(func() { _ = terminal.Close() })
+	if !cli.IsTerminal(terminal) {
+		t.Skip("/dev/ptmx is not a terminal on this system")
+	}
+	out := &screen{terminal: terminal}
+	c := changingCluster{lists: []string{"", ""}, forbids: func(list client.ObjectList) bool { return !isModelServings(list) }}
+	if err := c.follow(t, out, ""); err != nil {
+		t.Fatal(err)
+	}
+	frames := strings.Split(out.String(), clearScreen)
+	if last := frames[len(frames)-1]; len(frames) != 3 || !strings.Contains(last, "has no models") || !strings.Contains(last, "may be incomplete") {
+		t.Errorf("want both notes in the second of two frames, got %q", frames)
 	}
 }

@@ -64,7 +64,7 @@ Without an argument, the command prints one line for each model.`,
 			if err != nil {
 				return err
 			}
-			o.NoteMissing(v.missing, "the output may be incomplete")
+			v.writeNotes()
 			return v.write(o.Out)
 		},
 	}
@@ -80,6 +80,8 @@ type view struct {
 	*runner
 	models []modelstatus.Model
 	isList bool
+	// namespace is the namespace of a list. It is empty for all namespaces.
+	namespace string
 	// missing holds the API server's messages for objects that the user lacks permission to read.
 	missing []string
 }
@@ -97,14 +99,19 @@ func (r *runner) view(ctx context.Context, args []string) (view, error) {
 		}
 	}
 	models, missing, err := r.readAll(ctx, namespace)
-	if err == nil && len(models) == 0 && r.output != "json" && r.output != "yaml" {
-		where := fmt.Sprintf("namespace %q has", namespace)
-		if namespace == "" {
+	return view{runner: r, models: models, isList: true, namespace: namespace, missing: missing}, err
+}
+
+// writeNotes explains on standard error why the output is empty or incomplete.
+func (v view) writeNotes() {
+	if len(v.models) == 0 && v.output != "json" && v.output != "yaml" {
+		where := fmt.Sprintf("namespace %q has", v.namespace)
+		if v.namespace == "" {
 			where = "the cluster has"
 		}
-		fmt.Fprintln(r.ErrOut, where, "no models")
+		fmt.Fprintln(v.ErrOut, where, "no models")
 	}
-	return view{runner: r, models: models, isList: true, missing: missing}, err
+	v.NoteMissing(v.missing, "the output may be incomplete")
 }
 
 func (v view) write(w io.Writer) error {

@@ -52,9 +52,6 @@ func (r *runner) follow(ctx context.Context, args []string) error {
 		case err != nil:
 			return err
 		}
-		if first {
-			r.NoteMissing(v.missing, "the output may be incomplete")
-		}
 		if terminal || encoded || first {
 			var out bytes.Buffer
 			if err := v.write(&out); err != nil {
@@ -62,6 +59,9 @@ func (r *runner) follow(ctx context.Context, args []string) error {
 			}
 			if terminal && !encoded {
 				_, _ = io.WriteString(r.Out, clearScreen)
+			}
+			if first || terminal && !encoded { // Clearing the screen also erases the notes.
+				v.writeNotes()
 			}
 			if !encoded || !bytes.Equal(last, out.Bytes()) {
 				if r.output == "yaml" && !first {
