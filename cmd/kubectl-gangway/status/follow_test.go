@@ -99,6 +99,14 @@ func TestWatchSeparatesYAMLDocuments(t *testing.T) {
 	}
 }
 
+func TestWatchPrintsOnlyNames(t *testing.T) {
+	var out bytes.Buffer
+	err := (&changingCluster{lists: []string{"a", "a", "b"}}).follow(t, &out, "name")
+	if want := "ms/a\nms/b\n"; err != nil || out.String() != want {
+		t.Errorf("got %q and error %v, want %q", &out, err, want)
+	}
+}
+
 // screen records the output for a terminal.
 type screen struct {
 	bytes.Buffer

@@ -30,15 +30,15 @@ const pause = 500 * time.Millisecond
 // clearScreen is the ANSI sequence that clears the terminal and moves the cursor to the top left.
 const clearScreen = "\x1b[H\x1b[2J"
 
-// follow implements --watch. On a terminal, it redraws the status after each change. With JSON or YAML output, it
-// prints a new document whenever the output differs. Otherwise, it prints the status once, and then a line for each
-// part whose state changes.
+// follow implements --watch. On a terminal, it redraws the status after each change. With JSON, YAML or name output,
+// it prints the output again whenever it differs. Otherwise, it prints the status once, and then a line for each part
+// whose state changes.
 func (r *runner) follow(ctx context.Context, args []string) error {
 	changed, err := r.watchObjects(ctx, args)
 	if err != nil {
 		return err
 	}
-	terminal, encoded := cli.IsTerminal(r.Out), r.output == "json" || r.output == "yaml"
+	terminal, encoded := cli.IsTerminal(r.Out), r.output == "json" || r.output == "yaml" || r.output == "name"
 	var before map[string]string
 	var last []byte
 	for first := true; ; first = false {
