@@ -134,3 +134,11 @@ func TestWatchKeepsNotesOnTheScreen(t *testing.T) {
 		t.Errorf("want both notes in the second of two frames, got %q", frames)
 	}
 }
+
+func TestWatchNoticesADeletionBetweenTwoWatches(t *testing.T) {
+	var out bytes.Buffer
+	err := (&changingCluster{lists: []string{"a", ""}, endsWatches: true}).follow(t, &out, "")
+	if err != nil || !strings.Contains(out.String(), "ms/a: deleted") {
+		t.Errorf("want the deletion, got error %v and:\n%s", err, &out)
+	}
+}

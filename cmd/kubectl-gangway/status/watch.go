@@ -182,7 +182,7 @@ func (r *runner) targets(args []string) ([]target, error) {
 }
 
 // forward signals changed for each event of a watch, and restarts the watch when it ends, which the API server causes
-// periodically. A new watch starts with an event for each existing object, so it also reveals updates that happened in
+// periodically. It also signals after a restart, because a new watch has no event for an object that was deleted in
 // between.
 func (r *runner) forward(ctx context.Context, t target, w watch.Interface, changed chan<- struct{}) {
 	report := func() {
@@ -198,6 +198,7 @@ func (r *runner) forward(ctx context.Context, t target, w watch.Interface, chang
 				w = nil // The API server may be restarting, so retry later.
 				return
 			}
+			report()
 		}
 		for range w.ResultChan() {
 			report()
