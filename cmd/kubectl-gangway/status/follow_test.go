@@ -142,3 +142,15 @@ func TestWatchNoticesADeletionBetweenTwoWatches(t *testing.T) {
 		t.Errorf("want the deletion, got error %v and:\n%s", err, &out)
 	}
 }
+
+func TestWatchNeedsPermissionForOneKindOfModel(t *testing.T) {
+	var out bytes.Buffer
+	err := (&changingCluster{lists: []string{""}, forbids: isModelServings}).follow(t, &out, "")
+	if err != nil || !strings.Contains(out.String(), "may be incomplete") {
+		t.Errorf("want a note, got error %v and:\n%s", err, &out)
+	}
+	c := changingCluster{forbids: func(client.ObjectList) bool { return true }}
+	if err := c.follow(t, &out, ""); !apierrors.IsForbidden(err) || !strings.HasPrefix(err.Error(), "watch") {
+		t.Errorf("without any permission, got error %v", err)
+	}
+}

@@ -133,14 +133,18 @@ func (r *runner) watchObjects(ctx context.Context, args []string) (<-chan struct
 		return nil, err
 	}
 	changed := make(chan struct{}, 1)
+	isWatching := false
 	for i, t := range targets {
 		w, err := r.client.Watch(ctx, t.list, t.opts...)
-		if i > 0 && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
+		// A single model needs its first target. A list needs either kind of model.
+		isOptional := isWatching || len(args) == 0 && i == 0
+		if isOptional && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
 			continue // Volcano and the Gateway API are optional, and missing permissions are reported separately.
 		}
 		if err != nil {
 			return nil, fmt.Errorf("watch the model: %w", err)
 		}
+		isWatching = true
 		go r.forward(ctx, t, w, changed)
 	}
 	return changed, nil
