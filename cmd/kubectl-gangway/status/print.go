@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
 	"github.com/gangway-serving/gangway/internal/words"
 )
@@ -23,8 +24,9 @@ const maxFindings = 3
 // printer prints the status of models as human-readable text.
 type printer struct {
 	io.Writer
-	style cli.Styles
-	now   time.Time
+	options *cli.Options
+	style   cli.Styles
+	now     time.Time
 	// all is true if the output should include healthy parts and all findings, and list parts in the same state
 	// separately.
 	all bool
@@ -56,7 +58,7 @@ func (p printer) model(m *modelstatus.Model) {
 		why.WriteFinding(p, p.style, p.now, f)
 	}
 	if more := len(findings) - shown; more > 0 {
-		fmt.Fprintf(p, "\n%d more: kubectl gangway why %s\n", more, modelstatus.Argument(m))
+		fmt.Fprintf(p, "\n%d more: %s\n", more, shell.Kubectl(p.options, m.Namespace, "gangway", "why", modelstatus.Argument(m)))
 	}
 	if len(m.Parts) == 0 {
 		return

@@ -9,11 +9,13 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
@@ -24,7 +26,7 @@ import (
 
 func render(m modelstatus.Model, now time.Time, all bool) []byte {
 	var out bytes.Buffer
-	printer{Writer: &out, now: now, all: all}.model(&m)
+	printer{Writer: &out, options: cli.NewOptions(genericiooptions.IOStreams{}), now: now, all: all}.model(&m)
 	return out.Bytes()
 }
 
@@ -133,6 +135,20 @@ func TestModelServing(t *testing.T) {
 		f.Pod("llama-0-decode-1-1").NotReady(f.Now)
 		gangwaytesting.Golden(t, "testdata/all.txt", render(modelstatus.OfModelServing(f.Snapshot, f.Observed), f.Now, true))
 	})
+}
+
+func TestHintAboutMoreFindingsAddressesTheSameModel(t *testing.T) {
+	var out bytes.Buffer
+	o := cli.NewOptions(genericiooptions.IOStreams{Out: &out})
+	*o.Config.KubeConfig, *o.Config.Namespace, *o.Config.Context = "/dev/null", "other", "prod"
+	m := modelstatus.Model{Kind: "ModelServing", Namespace: "other", Name: "llama"}
+	for _, state := range []string{"a", "b", "c", "d"} {
+		m.Findings = append(m.Findings, explain.Finding{State: state})
+	}
+	err := view{runner: &runner{Options: o}, models: []modelstatus.Model{m}}.write(&out)
+	if want := "1 more: kubectl gangway why ms/llama -n other --kubeconfig=/dev/null --context=prod\n"; err != nil || !strings.HasSuffix(out.String(), want) {
+		t.Errorf("want %q at the end, got error %v and:\n%s", want, err, &out)
+	}
 }
 
 func TestVLLMService(t *testing.T) {

@@ -115,7 +115,7 @@ func (v view) writeNotes() {
 }
 
 func (v view) write(w io.Writer) error {
-	p := printer{Writer: &bytes.Buffer{}, style: v.Style(), now: v.Clock.Now(), all: v.all, width: command.Columns(v.Out)}
+	p := printer{Writer: &bytes.Buffer{}, options: v.Options, style: v.Style(), now: v.Clock.Now(), all: v.all, width: command.Columns(v.Out)}
 	switch {
 	case v.output == "name":
 		for _, m := range v.models {
