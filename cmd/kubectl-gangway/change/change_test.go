@@ -160,9 +160,9 @@ func TestPauseAndResume(t *testing.T) {
 	env := newTestEnv(t)
 	ms := env.create(small())
 	env.expect("resume ms/sample", sample+"not paused\n")
-	env.expect("pause ms/sample", sample+"paused: Pods are not updated until you run kubectl gangway resume ms/sample\n")
+	env.expect("pause ms/sample", sample+"paused: Pods are not updated until you run kubectl gangway resume ms/sample"+env.flags()+"\n")
 	env.expect("pause ms/sample", sample+"already paused\n")
-	if got := env.run("restart ms/sample"); got.Code != 1 || !strings.Contains(got.Stderr, "run kubectl gangway resume ms/sample first") {
+	if got := env.run("restart ms/sample"); got.Code != 1 || !strings.Contains(got.Stderr, "run kubectl gangway resume ms/sample"+env.flags()+" first") {
 		t.Errorf("restart of a paused ModelServing: %+v", got)
 	}
 	env.expect("resume ms/sample -o name", strings.TrimSpace(sample)+"\n")
@@ -268,6 +268,23 @@ func replaced(before, after map[string]string) []string {
 	})
 }
 
+func TestSuggestedCommandsAddressTheSameModel(t *testing.T) {
+	env := newTestEnvWithoutManager(t)
+	ms := small().Obj()
+	ms.Namespace, ms.UID, ms.Generation = env.ns, "", 0
+	if err := env.client.Create(t.Context(), ms); err != nil {
+		t.Fatal(err)
+	}
+	for command, want := range map[string]string{
+		"undo ms/sample":              "kubectl gangway why ms/sample",
+		"restart ms/sample --group=0": "kubectl get pods -l " + names.LabelModelServing + "=sample",
+	} {
+		if got := env.run(command); !strings.Contains(got.Stderr, want+env.flags()) {
+			t.Errorf("%s: want %q in %+v", command, want+env.flags(), got)
+		}
+	}
+}
+
 func TestRoleOfAnAdapterIsNotScaled(t *testing.T) {
 	env := newTestEnv(t)
 	ms := env.create(small())
@@ -276,7 +293,7 @@ func TestRoleOfAnAdapterIsNotScaled(t *testing.T) {
 	if err := shared.Client.Create(t.Context(), adapter); err != nil {
 		t.Fatal(err)
 	}
-	if got := env.run("scale role sample decode --replicas=2"); got.Code != 1 || !strings.Contains(got.Stderr, "use kubectl scale rsa/auto") {
+	if got := env.run("scale role sample decode --replicas=2"); got.Code != 1 || !strings.Contains(got.Stderr, "use kubectl scale rsa/auto"+env.flags()) {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -48,6 +48,8 @@ type history struct {
 	revisions []*appsv1.ControllerRevision
 	// update is the revision that matches the spec, or nil if Gangway has not stored it yet.
 	update *appsv1.ControllerRevision
+	// whyCommand is the command that errors suggest. Only readHistory sets it.
+	whyCommand string
 }
 
 // readHistory reads the ModelServing named by a command-line argument, along with its revisions.
@@ -56,7 +58,12 @@ func readHistory(ctx context.Context, o *cli.Options, c client.Client, argument 
 	if err != nil {
 		return nil, err
 	}
-	return readRevisions(ctx, c, ms)
+	h, err := readRevisions(ctx, c, ms)
+	if err != nil {
+		return nil, err
+	}
+	h.whyCommand = kubectlFor(o).gangway("why", ms)
+	return h, nil
 }
 
 func readRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) (*history, error) {
@@ -104,7 +111,7 @@ func (h *history) find(number int64) (*appsv1.ControllerRevision, error) {
 }
 
 func (h *history) errNoRevisions() error {
-	return fmt.Errorf("ModelServing %q has no revisions: Gangway has not processed it yet; see kubectl gangway why %s", h.ms.Name, cli.ModelServing.Argument(h.ms.Name))
+	return fmt.Errorf("ModelServing %q has no revisions: Gangway has not processed it yet; see %s", h.ms.Name, h.whyCommand)
 }
 
 // previous returns the latest revision other than the update revision, or nil if there is none. If the rollout is held

@@ -29,15 +29,15 @@ start a new rollout. Scaling and failure recovery continue.`,
 		if rollout.IsPaused(&ms.Spec) {
 			return outcome{done: "already paused"}, nil
 		}
-		return outcome{"paused", describePause(ms), ifInManifest(obj)}, unstructured.SetNestedField(obj.Object, true, "spec", "rolloutStrategy", "paused")
+		return outcome{"paused", describePause(ms, kubectlFor(o)), ifInManifest(obj)}, unstructured.SetNestedField(obj.Object, true, "spec", "rolloutStrategy", "paused")
 	})
 }
 
 // describePause returns the message to print after a model has been paused. If a rollout is in progress and
 // status.nameSplit is not set, the message warns that a scale-down can remove a canary. It warns even if no canary
 // exists yet, because the rollout may have just freed capacity for the canary.
-func describePause(ms *workloadv1alpha1.ModelServing) string {
-	text := "Pods are not updated until you run kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
+func describePause(ms *workloadv1alpha1.ModelServing, kubectl commandFormatter) string {
+	text := "Pods are not updated until you run " + kubectl.gangway("resume", ms)
 	if ms.Status.CurrentRevision != ms.Status.UpdateRevision && ms.Status.NameSplit == nil {
 		text += "; if a scale-down removes a canary, it is not recreated, so with an autoscaler, raise minReplicas or use a partition instead"
 	}

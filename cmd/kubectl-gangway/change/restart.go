@@ -110,7 +110,7 @@ func (r *restart) run(ctx context.Context, argument string) error {
 // annotate sets the restart annotation in the Pod templates of the selected roles, which starts a rolling update.
 func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 	if rollout.IsPaused(&ms.Spec) {
-		return outcome{}, fmt.Errorf("its rollouts are paused, so nothing would restart: run kubectl gangway resume %s first", cli.ModelServing.Argument(ms.Name))
+		return outcome{}, fmt.Errorf("its rollouts are paused, so nothing would restart: run %s first", r.kubectl.gangway("resume", ms))
 	}
 	roles, err := rolesOf(obj)
 	if err != nil {
@@ -146,13 +146,13 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: names.Deployment(v.Name)}}
 	err := c.Get(ctx, client.ObjectKeyFromObject(d), d)
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("VLLMService %q has no Deployment; see kubectl gangway why %s", v.Name, cli.VLLMService.Argument(v.Name))
+		return fmt.Errorf("VLLMService %q has no Deployment; see %s", v.Name, r.kubectl(v.Namespace, "gangway", "why", cli.VLLMService.Argument(v.Name)))
 	}
 	if err != nil {
 		return fmt.Errorf("read the Deployment of VLLMService %q: %w", v.Name, err)
 	}
 	if !metav1.IsControlledBy(d, v) {
-		return fmt.Errorf("the Deployment %q does not belong to VLLMService %q; see kubectl get %s", d.Name, v.Name, cli.VLLMService.Argument(v.Name))
+		return fmt.Errorf("the Deployment %q does not belong to VLLMService %q; see %s", d.Name, v.Name, r.kubectl(v.Namespace, "get", cli.VLLMService.Argument(v.Name)))
 	}
 	annotated, path := client.Object(d), []string{"spec", "template", "metadata", "annotations", podmeta.AnnotationRestartedAt}
 	result := outcome{done: "restarted"}
@@ -169,7 +169,7 @@ func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aii
 	}
 	return r.change(ctx, c, annotated, func(obj *unstructured.Unstructured) (outcome, error) {
 		if d.Spec.Paused {
-			return outcome{}, fmt.Errorf("it is paused, so nothing would restart: run kubectl rollout resume deployment/%s first", d.Name)
+			return outcome{}, fmt.Errorf("it is paused, so nothing would restart: run %s first", r.kubectl(d.Namespace, "rollout", "resume", "deployment/"+d.Name))
 		}
 		if annotated == client.Object(d) && canJoinQueue(v, d) {
 			if err := joinQueue(obj, v); err != nil {

@@ -30,7 +30,7 @@ func (r *restart) restartGroup(ctx context.Context, c client.Client, ms *workloa
 		return pod.DeletionTimestamp != nil || !metav1.IsControlledBy(&pod, ms)
 	})
 	if len(pods) == 0 {
-		return fmt.Errorf("ServingGroup %q has no running Pods; see kubectl get pods -l %s=%s", group, names.LabelModelServing, ms.Name)
+		return fmt.Errorf("ServingGroup %q has no running Pods; see %s", group, r.kubectl(ms.Namespace, "get", "pods", "-l", names.LabelModelServing+"="+ms.Name))
 	}
 	var options []client.DeleteOption
 	if r.dryRun == "server" {

@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -52,7 +51,7 @@ func (w *writer) withRollout(ctx context.Context, c client.Client, change editMo
 		if s, err := readPodsAndRevisions(ctx, c, changed); err == nil {
 			groups = new(countOutdated(s, w.Clock.Now()))
 		}
-		result.next = describe(changed, groups)
+		result.next = describe(changed, groups, w.kubectl)
 		return result, nil
 	}
 }
@@ -101,30 +100,30 @@ func countOutdated(s state.Snapshot, now time.Time) (groups outdatedGroups) {
 
 // describer returns a phrase that tells the user how the changed template of ms affects its Pods. groups is nil if the
 // Pods or revisions could not be read.
-type describer func(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string
+type describer func(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, kubectl commandFormatter) string
 
 // describeRollout describes the rollout that follows a rollback.
-func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
+func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, kubectl commandFormatter) string {
 	if strategy := ms.Spec.RolloutStrategy; strategy != nil && strategy.UpdateMethod == workloadv1alpha1.UpdateInPlace {
 		// The message says "if possible" because an in-place update also depends on the state of the Pods, so the
 		// planner decides only when the rollout reaches each replica.
-		return describeSteps(ms, groups, func(what string) string { return "Gangway updates " + what + " in place if possible" })
+		return describeSteps(ms, groups, kubectl, func(what string) string { return "Gangway updates " + what + " in place if possible" })
 	}
-	return describeSteps(ms, groups, replaces)
+	return describeSteps(ms, groups, kubectl, replaces)
 }
 
 func replaces(what string) string { return "Gangway replaces " + what }
 
 // describeSteps describes how many ServingGroups the rollout updates, and within which limits. updates turns a subject,
 // such as "2 ServingGroups", into a phrase that says what Gangway does to it.
-func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, updates func(what string) string) string {
+func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, kubectl commandFormatter, updates func(what string) string) string {
 	replicas := int(ptr.Deref(ms.Spec.Replicas, 1))
 	limits, err := rollout.GroupLimits(&ms.Spec, replicas)
 	switch {
 	case err != nil:
 		return "Gangway reports an error because the rollout settings are invalid"
 	case rollout.IsPaused(&ms.Spec):
-		return "the rollout is paused until you run kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
+		return "the rollout is paused until you run " + kubectl.gangway("resume", ms)
 	case replicas == 0, meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep):
 		return "there are no Pods to replace"
 	case groups == nil:
@@ -156,9 +155,9 @@ func describeSteps(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, up
 
 // describeRestart describes the rollout that follows a restart, including a wait for the model weights.
 // describeRollout, which is used for a rollback, cannot report that wait, because a rollback may change the weights.
-func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
+func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups, kubectl commandFormatter) string {
 	if meta.IsStatusConditionFalse(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
-		return "Pods are not restarted until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)
+		return "Pods are not restarted until the weights are on their volume; see " + kubectl.gangway("why", ms)
 	}
-	return describeSteps(ms, groups, replaces) // Only images can be updated in place, and a restart changes an annotation.
+	return describeSteps(ms, groups, kubectl, replaces) // Only images can be updated in place, and a restart changes an annotation.
 }

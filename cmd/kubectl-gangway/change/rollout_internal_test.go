@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -33,20 +34,20 @@ func TestDescribeRollout(t *testing.T) {
 		"an in-place update":     {inPlace, "Gangway updates 2 ServingGroups in place if possible; at most 1 unavailable at a time"},
 		"no ServingGroups":       {Sample().Replicas(0), "there are no Pods to replace"},
 		"asleep":                 {asleep, "there are no Pods to replace"},
-		"a paused rollout":       {Sample().Paused(true), "the rollout is paused until you run kubectl gangway resume ms/sample"},
+		"a paused rollout":       {Sample().Paused(true), "the rollout is paused until you run kubectl gangway resume ms/sample -n default"},
 		"a rollout of the roles": {Sample().Rollout(workloadv1alpha1.RoleRollingUpdate), "Gangway replaces the changed roles, within each role's rollout limits"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			changed := withImage(settled(t, state.Snapshot{ModelServing: tc.ms.Obj()}, start), "llm:2")
 			changed.ModelServing.Status.Conditions = tc.ms.Obj().Status.Conditions
-			if got := describeRollout(changed.ModelServing, new(countOutdated(changed, start.Add(day)))); got != tc.want {
+			if got := describeRollout(changed.ModelServing, new(countOutdated(changed, start.Add(day))), shell.Cluster{}.Kubectl); got != tc.want {
 				t.Errorf("describeRollout = %q, want %q", got, tc.want)
 			}
 		})
 	}
 	const withoutNumber = "Gangway replaces the Pods whose template differs, within the rollout limits"
-	if got := describeRollout(Sample().Obj(), nil); got != withoutNumber {
+	if got := describeRollout(Sample().Obj(), nil, shell.Cluster{}.Kubectl); got != withoutNumber {
 		t.Errorf("without the Pods, describeRollout = %q, want %q", got, withoutNumber)
 	}
 }
@@ -89,7 +90,7 @@ func TestRollbackCountsOnlyTheGroupsThatItReplaces(t *testing.T) {
 			s.ModelServing.Spec.RolloutStrategy.RollingUpdateConfiguration.Partition = new(intstr.Parse(tc.partition))
 			now := start.Add(2 * day)
 			groups := countOutdated(s, now)
-			if got := describeRollout(s.ModelServing, &groups); got != tc.want {
+			if got := describeRollout(s.ModelServing, &groups, shell.Cluster{}.Kubectl); got != tc.want {
 				t.Errorf("describeRollout = %q, want %q", got, tc.want)
 			}
 			f, err := forecast.Run(forecast.Input{Snapshot: s, Now: now})
@@ -110,7 +111,7 @@ func TestRollbackDeletesAGroupThatOnlyTheRolloutHasAdded(t *testing.T) {
 	f.Pod("sample-2-prefill-0-0") // It exists, and never becomes Ready.
 	f.SetImage(image)
 	const want = "Gangway deletes 1 surplus ServingGroup and keeps the others"
-	if got := describeRollout(f.ModelServing, new(countOutdated(f.Snapshot, f.Now))); got != want {
+	if got := describeRollout(f.ModelServing, new(countOutdated(f.Snapshot, f.Now)), shell.Cluster{}.Kubectl); got != want {
 		t.Errorf("describeRollout = %q, want %q", got, want)
 	}
 }
@@ -119,7 +120,7 @@ func TestRestartIsNeverInPlace(t *testing.T) {
 	ms := Sample().Replicas(2).MaxUnavailable("1").Obj()
 	ms.Spec.RolloutStrategy.UpdateMethod = workloadv1alpha1.UpdateInPlace
 	const want = "Gangway replaces 2 ServingGroups; at most 1 unavailable at a time"
-	if got := describeRestart(ms, &outdatedGroups{replaced: 2}); got != want {
+	if got := describeRestart(ms, &outdatedGroups{replaced: 2}, shell.Cluster{}.Kubectl); got != want {
 		t.Errorf("describeRestart = %q, want %q", got, want)
 	}
 }
@@ -127,8 +128,8 @@ func TestRestartIsNeverInPlace(t *testing.T) {
 func TestRestartSaysThatItWaitsForTheWeights(t *testing.T) {
 	ms := Sample().Obj()
 	ms.Status.Conditions = []metav1.Condition{{Type: "WeightsReady", Status: metav1.ConditionFalse}}
-	const want = "Pods are not restarted until the weights are on their volume; see kubectl gangway why ms/sample"
-	if got := describeRestart(ms, nil); got != want {
+	const want = "Pods are not restarted until the weights are on their volume; see kubectl gangway why ms/sample -n default"
+	if got := describeRestart(ms, nil, shell.Cluster{}.Kubectl); got != want {
 		t.Errorf("describeRestart = %q, want %q", got, want)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	"github.com/gangway-serving/gangway/internal/kube/scalingadapters"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
@@ -93,7 +94,8 @@ func checkNoAdapter(ctx context.Context, o *cli.Options, ms *workloadv1alpha1.Mo
 	}
 	for _, d := range rolescaling.Compute(ms, all) {
 		if d.Adapter.Spec.Role == role {
-			return fmt.Errorf("RoleScalingAdapter %[1]q scales role %[2]q, so nothing was changed: use kubectl scale rsa/%[1]s, or delete the adapter", d.Adapter.Name, role)
+			return fmt.Errorf("RoleScalingAdapter %q scales role %q, so nothing was changed: use %s, or delete the adapter",
+				d.Adapter.Name, role, shell.Kubectl(o, ms.Namespace, "scale", "rsa/"+d.Adapter.Name))
 		}
 	}
 	return nil

@@ -92,6 +92,9 @@ func (env *testEnv) background(run func(context.Context)) {
 
 func (env *testEnv) kubeconfig() string { return filepath.Join(env.files, "kubeconfig") }
 
+// flags returns the flags that end each command which the output suggests.
+func (env *testEnv) flags() string { return " -n " + env.ns + " --kubeconfig=" + env.kubeconfig() }
+
 // result is what a command returned.
 type result struct {
 	Code           int

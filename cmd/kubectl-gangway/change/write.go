@@ -25,6 +25,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gitops"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 )
 
 // fieldManager is the name under which the API server records the plugin's changes in managedFields.
@@ -36,10 +37,11 @@ type writer struct {
 	*cli.Options
 	printFlags *genericclioptions.PrintFlags
 	dryRun     string
+	kubectl    commandFormatter
 }
 
 func newWriter(o *cli.Options, cmd *cobra.Command) *writer {
-	w := &writer{Options: o, printFlags: genericclioptions.NewPrintFlags("").WithTypeSetter(clientgoscheme.Scheme)}
+	w := &writer{Options: o, kubectl: kubectlFor(o), printFlags: genericclioptions.NewPrintFlags("").WithTypeSetter(clientgoscheme.Scheme)}
 	w.printFlags.AddFlags(cmd)
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = f.Name != "output" }) // Hide the flags that fine-tune output templates, as kubectl does.
 	w.dryRun = "none"
@@ -55,6 +57,19 @@ func (w *writer) connect() (client.Client, error) {
 		return nil, err
 	}
 	return w.Client()
+}
+
+// commandFormatter formats a kubectl command that a message suggests.
+type commandFormatter func(namespace string, args ...string) string
+
+// kubectlFor returns a formatter that repeats the user's connection flags.
+func kubectlFor(o *cli.Options) commandFormatter {
+	return func(namespace string, args ...string) string { return shell.Kubectl(o, namespace, args...) }
+}
+
+// gangway formats a command of this plugin, such as resume, for a ModelServing.
+func (kubectl commandFormatter) gangway(command string, ms *workloadv1alpha1.ModelServing) string {
+	return kubectl(ms.Namespace, "gangway", command, cli.ModelServing.Argument(ms.Name))
 }
 
 // outcome describes the result of a change, for the message that the command prints.
