@@ -51,7 +51,8 @@ func (o *options) addCapacityReports(ctx context.Context, cluster client.Reader,
 	if first < 0 {
 		return nil
 	}
-	found, err := readInventory(ctx, cluster, objects[first].Namespace)
+	namespace := objects[first].Namespace
+	found, err := readInventory(ctx, cluster, namespace)
 	switch {
 	case err != nil:
 		return err
@@ -62,6 +63,14 @@ func (o *options) addCapacityReports(ctx context.Context, cluster client.Reader,
 	var earlier footprint.Demand
 	for i := range objects {
 		if d := objects[i].demands; len(d.AtEnd.Pods) > 0 {
+			// Without cluster-wide permissions, an inventory contains the Pods and quotas of only one namespace.
+			if !found.AllPods && objects[i].Namespace != namespace {
+				namespace = objects[i].Namespace
+				if found, err = readInventory(ctx, cluster, namespace); err != nil {
+					return err
+				}
+				view = found.WithClaims(claims.templates, claims.claims)
+			}
 			var fits bool
 			objects[i].Room, fits = describeCapacity(view, d, earlier, objects[i].needsNewQuota)
 			if fits {

@@ -1,6 +1,8 @@
 package preview
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,10 +10,15 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/footprint"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
@@ -120,5 +127,42 @@ func TestPausedDeploymentAddsPodsLikeThoseThatItHas(t *testing.T) {
 	pods := []*corev1.Pod{old}
 	if got := roomOn(t, 1, pods, d.demands("team", pods)); !strings.HasPrefix(got, "the nodes have enough capacity") {
 		t.Errorf("got:\n%s\nwant room for a second Pod with 4 GPUs", got)
+	}
+}
+
+// namespacedReader lists only within a namespace. The namespace "full" has a quota that does not allow any Pods.
+type namespacedReader struct{ client.Reader }
+
+func (namespacedReader) List(_ context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	namespace := (&client.ListOptions{}).ApplyOptions(opts).Namespace
+	if namespace == "" {
+		return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("cluster scope"))
+	}
+	if quotas, is := list.(*corev1.ResourceQuotaList); is && namespace == "full" {
+		quota := corev1.ResourceQuota{}
+		quota.Namespace, quota.Name = namespace, "no-pods"
+		quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}
+		quota.Status.Hard, quota.Status.Used = quota.Spec.Hard, quota.Spec.Hard
+		quotas.Items = append(quotas.Items, quota)
+	}
+	return nil
+}
+
+func TestQuotaOfEachNamespaceIsChecked(t *testing.T) {
+	var objects []Object
+	for _, namespace := range []string{"free", "full"} {
+		pod := footprint.NewPod(namespace, nil, roleWithGPUs("1").EntryTemplate.Spec)
+		objects = append(objects, Object{Namespace: namespace, demands: footprint.Demands{AtEnd: footprint.Demand{Pods: []*corev1.Pod{pod}}}})
+	}
+	var notes strings.Builder
+	o := &options{Options: cli.NewOptions(genericiooptions.IOStreams{ErrOut: &notes})}
+	if err := o.addCapacityReports(t.Context(), namespacedReader{}, inputClaims{}, objects); err != nil {
+		t.Fatal(err)
+	}
+	if got := strings.Join(objects[1].Room, "\n"); !strings.Contains(got, "no-pods") {
+		t.Errorf("the quota is missing in %q", got)
+	}
+	if strings.Count(notes.String(), "note:") != 1 {
+		t.Errorf("want one note about the nodes, got:\n%s", &notes)
 	}
 }
