@@ -29,8 +29,8 @@ type exchange struct {
 	// upload is nil if the request has no body.
 	upload *upload
 	pooled pooledResources
-	// body is the response body. readAhead wraps it once the body may be read ahead of a slow client, and is nil until
-	// then.
+	// body is the response body. readAhead is nil at first. Once the proxy may read the response faster than a slow
+	// client accepts it, readAhead wraps body.
 	body      responseBody
 	readAhead *readahead.Reader
 	// stream tracks the events that are sent to the client. It is nil unless the response may be a model's stream.

@@ -39,9 +39,10 @@ func (s *xdsServer) missing() string {
 
 // Start serves xDS until ctx is cancelled.
 //
-// A replica with stale caches ends the proxy Pods' streams, but the Pods would open new streams on the same connection.
-// Only a new connection lets the Service choose another replica, and gRPC asks clients to reconnect only when a server
-// stops. A stale replica therefore keeps replacing its gRPC server.
+// While this control plane replica's caches are stale, Start repeatedly replaces the gRPC server, to move the proxy
+// Pods to another replica. Ending their streams is not enough, because they would open new streams on the same
+// connection. The Service can choose another replica only for a new connection, and gRPC asks clients to reconnect only
+// when a server stops.
 func (s *xdsServer) Start(ctx context.Context) error {
 	var stopping sync.WaitGroup
 	defer stopping.Wait()

@@ -12,8 +12,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds/report"
 )
 
-// unknownNode is the reason for rejecting a report from a proxy Pod that has no ADS stream. The other reasons for
-// rejecting a report are the same as for ending a stream.
+// unknownNode is the reason given when a report is rejected because its proxy Pod has no ADS stream. It is the only
+// reason that is specific to reports. All other reasons are shared with the termination of streams.
 const unknownNode = "unknown_node"
 
 // handleReports reads a proxy Pod's status reports until the Pod or the Server ends the stream, or a report is

@@ -71,8 +71,8 @@ func stripNode(node *corev1.Node) {
 	node.Labels, node.Annotations, node.Spec, node.Status = nil, nil, spec, status
 }
 
-// modelConditions returns the conditions of a model that the control plane reads. A model in a steady state has none of
-// them.
+// modelConditions filters a model's conditions down to the ones that the control plane reads: a pending scale-down and
+// a startup problem. The result is empty for a model in a steady state.
 func modelConditions(all []metav1.Condition) (kept []metav1.Condition) {
 	if c := meta.FindStatusCondition(all, podreport.ConditionScaleDownPending); c != nil {
 		kept = append(kept, *c)

@@ -17,7 +17,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// collectResult returns a function that puts the current results of the steps into a Result.
+// collectResult returns a function that builds a Result from the current output of the translation steps, such as each
+// Gateway's snapshot and the statuses of Gateways, routes and policies.
 func collectResult(gateways *listeners.Gateways, p *targets.Policies, ofPolicies *memo.Table[objectindex.Ref, *[]gatewayv1.PolicyAncestorStatus], a *assembly.Assembly) func() *Result {
 	type (
 		parents   = []gatewayv1.RouteParentStatus

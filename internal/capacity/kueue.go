@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 )
 
-// The estimate does not predict Kueue's admission decisions. This file only recognizes the Pods that depend on Kueue's
-// admission.
+// The capacity estimate in this package does not predict whether Kueue will admit a Pod. The functions in this file
+// only identify the Pods that need Kueue's admission.
 
 // WithKueueLabels returns a copy of a future Pod's labels, with the model's Kueue labels for the queue and the priority
 // class added.

@@ -34,7 +34,8 @@ type Layout struct {
 	// LocalCopies is the number of data-parallel copies of the model, if the engine can run those copies only within a
 	// single Pod. Otherwise, it is 0.
 	LocalCopies int
-	// HasOwnCluster is true if the user's flags connect the Pods differently than a Pod plugin would, such as with Ray.
+	// HasOwnCluster is true if the user's flags set up their own way to connect the Pods, such as a Ray cluster,
+	// instead of the way that a Pod plugin would configure.
 	HasOwnCluster bool
 	// MaySpread is true if the flags can place ranks in Pods that are not part of the role replica.
 	MaySpread bool

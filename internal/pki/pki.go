@@ -26,7 +26,8 @@ const organization = "gangway"
 // Validity is the period during which a certificate is valid.
 type Validity struct{ From, Until time.Time }
 
-// CA is a certificate authority.
+// CA holds a certificate authority's certificate, and the private key with which it signs the certificates that it
+// issues.
 type CA struct {
 	Certificate *x509.Certificate
 	Key         crypto.Signer

@@ -40,8 +40,8 @@ type pendingReplica struct {
 	obstacles gang.Obstacles
 	// blamesQueue is true if the finding's first cause is a problem with the scheduler queue.
 	blamesQueue bool
-	// replaced are the old Pods that a rollout keeps until this surge replica serves. It is nil if this is not a surge
-	// replica.
+	// replaced is set only if this is a surge replica. It lists the old Pods that the rollout keeps until this replica
+	// serves.
 	replaced []*corev1.Pod
 	// isModelShort is true if some of the replicas that the spec requires lack nodes too. They use up maxUnavailable,
 	// so the rollout could not stop an old replica first.

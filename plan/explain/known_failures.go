@@ -179,7 +179,8 @@ func (x *explanation) addPodErrors(f *Finding, pods []*corev1.Pod, events map[st
 	x.quoteWarnings(f, warnings)
 }
 
-// addKnownCause adds the cause to a finding and replaces its advice if one of the messages matches a known failure.
+// addKnownCause looks for a known failure in messages. If it finds one, it adds that failure's cause to the finding,
+// and replaces the finding's advice with the advice for that failure.
 func addKnownCause(f *Finding, messages []string) {
 	for _, known := range knownFailures {
 		i := slices.IndexFunc(messages, known.message.MatchString)

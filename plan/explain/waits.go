@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
-// steps describes what Gangway will do when each of a group's waits ends. Waits that differ only in their role replica
-// share one step.
+// steps describes what Gangway will do next for a ServingGroup. Each element of waits is an action that the planner has
+// postponed, and becomes one Step. Elements that differ only in their role replica share a Step.
 func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 	var out []Step
 	for i, w := range waits {

@@ -81,8 +81,8 @@ type Forecast struct {
 	End state.Snapshot `json:"-"`
 }
 
-// Step holds the writes of one plan, together with the deletions that follow once its Pods have drained. It omits the
-// label updates that route requests to Pods.
+// Step is one step of a forecast. It contains the writes of one plan, and the deletions that follow once the affected
+// Pods have drained. It omits the label updates that route requests to Pods.
 type Step struct {
 	// Writes are the step's writes, in order.
 	Writes []Write `json:"writes"`

@@ -44,12 +44,13 @@ func Equal(a, b *appsv1.ControllerRevision) bool {
 	return err == nil && bytes.Equal(da, db)
 }
 
-// Resolve returns the ControllerRevision for the current spec. owned are the existing revisions of ms.
+// Resolve returns the ControllerRevision for the current spec of ms, as the result named update. The owned argument
+// lists the existing revisions of ms. The result named create tells the caller what to write:
 //
-//   - If create is true, the caller creates update.
-//   - If create is false and update is a pointer from owned, there is nothing to write.
-//   - If create is false and update is a copy, the caller updates the object. For example, a rollback gives an older
-//     revision the highest number, or a role's replica count has changed.
+//   - If create is true, the caller must create the returned revision.
+//   - If create is false and the returned revision is one of the pointers in owned, there is nothing to write.
+//   - If create is false and the returned revision is a copy, the caller must update the object. This happens, for
+//     example, when a rollback gives an older revision the highest number, or a role's replica count has changed.
 //
 // The data of an existing revision never changes. A terminating revision is used until it is deleted, and is then
 // created again with the same name.

@@ -27,8 +27,8 @@ type Unit struct {
 	Available   bool
 	// Down is true for a unit that is not serving requests. It is removed first, even if it is below a partition.
 	Down bool
-	// Size measures how much of an unavailable unit is working or about to work. At equal cost, the smaller unit is
-	// removed first.
+	// Size ranks unavailable groups or role replicas by how much of each is working or about to work. If two of them
+	// have the same Cost, the one with the smaller Size is removed first.
 	Size int
 	// Cost is the sum of its Pods' controller.kubernetes.io/pod-deletion-cost.
 	Cost int64

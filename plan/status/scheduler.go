@@ -17,7 +17,8 @@ func (d *diagnoser) scheduler() gang.Scheduler {
 	return d.schedulers().ForSpec(d.ModelServing)
 }
 
-// gangOf returns a group's main gang object and its scheduler. Both are nil if the group has no gang.
+// gangOf returns a ServingGroup's main gang (the gang scheduling object that has the group's name) and the scheduler
+// that handles that gang. Both results are nil if the group has no main gang.
 func (d *diagnoser) gangOf(g *Group) (gang.Object, gang.Scheduler) {
 	main := d.schedulers().Main(g.Name, g.PodGroup)
 	if main == nil {

@@ -124,8 +124,8 @@ func missingKueueObjects(m *queuedModel, s ClusterState) (warnings []Warning) {
 		warnings = append(warnings, warnKueuePriorityClass.warn(labelPath(kueue.LabelPriorityClass),
 			"create WorkloadPriorityClass %q, or choose one from kubectl get workloadpriorityclasses", m.GetLabels()[kueue.LabelPriorityClass]))
 	}
-	// Kueue's Pod webhooks are named mpod.kb.io and vpod.kb.io. If one of them denies a Pod, the message is in
-	// Rejection instead of NotChecked.
+	// Warn if the API server could not reach one of Kueue's Pod webhooks, which are named mpod.kb.io and vpod.kb.io. A
+	// webhook that responds and denies the Pod does not match, because a denial is reported in r.Rejection.
 	if slices.ContainsFunc(s.PodTemplates, func(r PodTemplateResult) bool { return strings.Contains(r.NotChecked, `pod.kb.io": failed to call`) }) {
 		warnings = append(warnings, warnKueueDown.warn(path, "%s", warnKueueDown.Fix))
 	}

@@ -64,8 +64,8 @@ func validateImage(image string, path *field.Path) field.ErrorList {
 	return nil
 }
 
-// validatePodOnlyFields validates the fields that the API server accepts in a template and rejects in every
-// Pod.
+// validatePodOnlyFields rejects settings that the API server accepts in a Pod template, but would reject when a Pod is
+// created from that template.
 func validatePodOnlyFields(spec *corev1.PodSpec, path *field.Path) field.ErrorList {
 	var errs field.ErrorList
 	if p := spec.Priority; p != nil && *p != 0 && spec.PriorityClassName == "" {

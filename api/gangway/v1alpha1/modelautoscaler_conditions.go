@@ -14,9 +14,9 @@ const (
 	ReasonRequestsWait = "RequestsWait"
 	// ReasonAtMaxReplicas means that the load requires more replicas than `maxReplicas` allows.
 	ReasonAtMaxReplicas = "AtMaxReplicas"
-	// ReasonNamesDiffer means that the model's revisions serve different model names, which restricts scaling. Either
-	// the autoscaler keeps replicas so that a name stays served, or it does not add a replica because that replica
-	// would not serve the overloaded name.
+	// ReasonNamesDiffer means that scaling is restricted because the model's revisions serve different model names. The
+	// autoscaler either keeps replicas that are needed to serve one of the names, or does not scale up because the new
+	// replica would not serve the overloaded name.
 	ReasonNamesDiffer = "NamesDiffer"
 	// ReasonAsleep means that the model is scaled to zero. When the model is activated, it starts with the desired
 	// number of replicas.

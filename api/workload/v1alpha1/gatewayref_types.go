@@ -88,8 +88,8 @@ type GatewayReference struct {
 	// +kubebuilder:validation:Enum=ServerErrors;AllErrors;Never
 	HoldRolloutOn string `json:"holdRolloutOn,omitempty"`
 
-	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. One namespace
-	// owns the host, and only the list in that namespace's first model applies.
+	// AllowedNamespaces lists the other namespaces that can share the host. Use `*` to allow all namespaces. A host
+	// belongs to one namespace. Gangway reads this field only from the first model in that namespace to claim the host.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic

@@ -26,8 +26,9 @@ const (
 	// ConditionPodsStuck is True while Pods that cannot terminate are being replaced by Pods with different names.
 	// Otherwise, the condition is absent.
 	ConditionPodsStuck = "PodsStuck"
-	// ConditionEnginesHung is True while Pods whose engines have been unresponsive for `healthCheck.replaceAfter` have
-	// not been deleted yet. Otherwise, the condition is absent. VLLMServices also use this condition.
+	// ConditionEnginesHung is True while a Pod with a hung engine is waiting to be deleted. An engine counts as hung
+	// once it has been unresponsive for `healthCheck.replaceAfter`. If there is no such Pod, the condition is absent.
+	// VLLMServices also use this condition.
 	ConditionEnginesHung = "EnginesHung"
 	// ReasonNoToken is the reason for ConditionEnginesHung. It means that an engine does not generate tokens.
 	ReasonNoToken = "NoToken"

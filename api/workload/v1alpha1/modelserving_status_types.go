@@ -318,7 +318,9 @@ type RoleStatus struct {
 	LastServedRevision string `json:"lastServedRevision,omitempty"`
 }
 
-// OrdinalPartitionStatus records a percentage partition that behaves as in Gangway 0.2.0.
+// OrdinalPartitionStatus records a percentage partition that still protects the lowest ordinals, regardless of their
+// revisions, as it did in Gangway 0.2.0. Other percentage partitions keep that percentage of the replicas on the
+// current revision, regardless of their ordinals.
 type OrdinalPartitionStatus struct {
 	// Role is the role that the partition applies to. This field is empty if the partition applies to ServingGroups.
 	// +optional

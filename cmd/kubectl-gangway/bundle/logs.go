@@ -21,7 +21,8 @@ const (
 	// maxLogLines and maxLogSize (in bytes) limit each container log in the bundle. The last lines are kept.
 	maxLogLines = 5000
 	maxLogSize  = 1 << 20
-	// maxLogs is the maximum number of Pods whose logs are read, for the model and again for the installation.
+	// maxLogs is the maximum number of Pods whose logs are read. The limit applies separately to the model's Pods and
+	// to the Pods of the Gangway installation.
 	maxLogs = 50
 )
 

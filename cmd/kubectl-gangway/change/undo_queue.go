@@ -10,9 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// restoreQueue restores the labels and annotations that select a scheduling queue, if the current ones do not fit the
-// target revision's template, which obj already contains. Otherwise, the model stays in the queue that the user chose
-// last.
+// restoreQueue restores the labels and annotations that select a scheduling queue, if the current ones are incompatible
+// with the target revision's template. Otherwise, the model stays in the queue that the user chose last. obj must
+// already contain the target revision's template.
 func (r rollback) restoreQueue(obj *unstructured.Unstructured) error {
 	restored, err := decodeModelServing(obj)
 	if err != nil {

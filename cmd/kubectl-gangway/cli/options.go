@@ -46,8 +46,8 @@ func NewOptions(streams genericiooptions.IOStreams) *Options {
 	return &Options{IOStreams: streams, Config: config, Clock: clock.RealClock{}}
 }
 
-// shownFlags lists the kubectl connection flags that appear in each command's help. The others are hidden, and kubectl
-// options prints them all.
+// shownFlags lists the kubectl connection flags that appear in each command's help. The other connection flags are
+// hidden there. The command "kubectl options" prints the full list.
 var shownFlags = []string{"namespace", "context", "kubeconfig"}
 
 // AddFlags adds kubectl's standard connection flags to cmd and its subcommands.

@@ -51,7 +51,8 @@ const (
 	Available State = "Available"
 	// Outdated means that a ServingGroup is available, but runs a different revision than the spec.
 	Outdated State = "Outdated"
-	// Deleting means that a model is being deleted, or that its spec no longer includes a part.
+	// Deleting means that a model or one of its components is being deleted, or that the model's spec no longer
+	// includes the component.
 	Deleting State = "Deleting"
 	// Pending means that a Pod has not been scheduled to a node yet.
 	Pending State = "Pending"

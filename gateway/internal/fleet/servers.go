@@ -47,7 +47,9 @@ func nextReport(last *podreport.Report, planes []demand.Plane, model string, dra
 	for key := range drains {
 		n, known := total.Draining[key]
 		if before, was := last.Draining[key]; !known && was && before == 0 {
-			known = true // The Pod was already drained, and a proxy Pod that has started or disconnected since then has not used it.
+			// The last report showed no requests on this Pod, so it still counts as drained. The count is unknown only
+			// because a proxy Pod has started or disconnected since then, and that proxy Pod has not used this Pod.
+			known = true
 		}
 		if known {
 			if next.Draining == nil {

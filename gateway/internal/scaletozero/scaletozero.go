@@ -45,7 +45,7 @@ type Loop struct {
 	cache  client.Reader
 	live   client.WithWatch
 	routes Routes
-	// byKey contains the models of the last translation that can scale to zero, by model key.
+	// byKey maps model keys to the models that can scale to zero, as of the last translation.
 	byKey atomic.Pointer[map[string]routedModel]
 	swaps swapWorker
 	// hasSeenSchedule avoids reading autoscalers, whose CRD may be missing, in a cluster that has no schedules.

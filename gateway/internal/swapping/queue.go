@@ -66,7 +66,8 @@ func (p *pass) enqueue(m *modelState) {
 	}
 }
 
-// expectsRetry reports whether a model has just left the queue because its last request ended.
+// expectsRetry reports whether a client may be about to retry a request for the model. This is the case for retryGrace
+// after the model has left the queue because its last request ended.
 func (p *pass) expectsRetry(m *modelState) bool {
 	next := &m.next.Swap
 	return next.Phase == swapstate.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))

@@ -22,7 +22,8 @@ import (
 // WorkloadCRD is the name of the CRD that shows whether Kueue is installed.
 const WorkloadCRD = "workloads.kueue.x-k8s.io"
 
-// Scheduler implements gang.QuotaScheduler.
+// Scheduler integrates Kueue, which admits a model's Pods when their queue has enough quota. It implements
+// gang.QuotaScheduler.
 type Scheduler struct {
 	workloadAPI
 	// Enabled is the chart value kueue.enabled.
@@ -37,8 +38,11 @@ type Scheduler struct {
 // IsServed reports whether the cluster serves Kueue's Workload API.
 func (s Scheduler) IsServed() bool { return s.Served }
 
-// FormsGangs implements gang.Scheduler. It ignores the Served field, so that Pods wait if Kueue is missing instead of
-// running outside their quota. It returns false for Volcano, which has its own queues, and whose gangs would reserve
+// FormsGangs implements gang.Scheduler. It reports whether Kueue support is enabled and the model has a Kueue queue. It
+// does not check whether Kueue is installed (s.Served), so that without Kueue the Pods wait instead of running outside
+// their quota.
+//
+// The result is false if the Pods use the Volcano scheduler. Volcano has its own queues, and its gangs would reserve
 // capacity for Pods that Kueue has not admitted.
 func (s Scheduler) FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool {
 	return s.Enabled && QueueOf(ms) != "" && schedulerName != podmeta.SchedulerVolcano
@@ -62,7 +66,8 @@ func (s Scheduler) Refusal() *gang.Refusal {
 			"install Kueue 0.18 or later, or remove the label", LabelQueue, GroupVersion)}
 }
 
-// Ignored implements gang.Scheduler.
+// Ignored implements gang.Scheduler. It reports the settings that do not work with Kueue: a Volcano queue, network
+// topology policies, and PodSet groups that Kueue cannot place.
 func (Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.Finding) {
 	if ms.Annotations[podmeta.AnnotationQueue] != "" {
 		findings = append(findings, gang.Finding{

@@ -25,7 +25,7 @@ import (
 type (
 	// QueueObject is Volcano's Queue resource. The controller watches it, along with Volcano's ConfigMap.
 	QueueObject = schedulingv1beta1.Queue
-	// QueueList is a list of Volcano Queues.
+	// QueueList is the list type that the controller needs in order to cache QueueObjects.
 	QueueList = schedulingv1beta1.QueueList
 )
 

@@ -31,8 +31,9 @@ func (s source) canHave(holder string) bool {
 	return s.secret.Name == AnyClient || len(validation.IsConfigMapKey(holder)) == 0
 }
 
-// AnyClient is a placeholder for apiKeys.secret that makes a policy represent unknown API keys and issuers. No real
-// Secret can have this name.
+// AnyClient is a special value for apiKeys.secret. A policy with this value is treated as if its Secret could hold the
+// credentials of any client, whether an API key or an OIDC token. Callers use such a policy as a placeholder for
+// policies that the user is not allowed to read. No real Secret can have this name.
 const AnyClient = "*"
 
 // audience is the claim and value that identify a token's intended recipient. An API key has the zero audience.
@@ -53,11 +54,11 @@ type credential struct {
 	holder string
 }
 
-// unknownHolder represents any credential holder that the policies do not name.
+// unknownHolder represents the owner of any API key or token that the policies do not mention by name.
 const unknownHolder = ""
 
-// authenticator models a TokenPolicy with apiKeys or jwt, combined with the restrictions of the policies below it that
-// use its clients.
+// authenticator models a TokenPolicy that identifies clients with apiKeys or jwt. It includes the restrictions that
+// lower-level policies place on those clients.
 type authenticator struct {
 	sources map[source]acceptance
 	// listed maps each ISSUER#VALUE pair in claimValues to the name of its client.
@@ -76,7 +77,8 @@ type chain struct {
 	isClosed bool
 }
 
-// newChain builds a route's chain from the policies above the route and the route's own policy, which can be nil.
+// newChain returns the authenticators that a route's requests must pass. The above argument lists the higher-level
+// policies, such as the Gateway's. The own argument is the route's own policy, or nil.
 func newChain(above []*gangwayv1alpha1.TokenPolicy, own *gangwayv1alpha1.TokenPolicy) (c chain) {
 	all := above
 	if own != nil && !slices.Contains(above, own) {

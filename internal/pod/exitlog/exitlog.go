@@ -128,8 +128,8 @@ func scan(log string) findings {
 	return findings{cause: shorten(explain(f.cause)), effect: shorten(f.effect), last: shorten(previous)}
 }
 
-// explanations clarify misleading errors. If an engine cannot use a directory, it treats the path as a repository name
-// on the Hugging Face Hub.
+// explanations pairs misleading engine errors with what they really mean. The errors mislead because an engine that
+// cannot use a model directory treats the path as a repository name on the Hugging Face Hub.
 var explanations = []struct {
 	error   *regexp.Regexp
 	meaning string

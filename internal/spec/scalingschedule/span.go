@@ -48,9 +48,12 @@ func sinceMidnight(text string) (time.Duration, error) {
 	return time.Duration(60*hours+minutes) * time.Minute, nil
 }
 
-// whenClockReaches returns the first moment at which the wall clock in a zone shows the given reading or a later one.
-// The reading is expressed as a time in UTC. In Berlin, for example, 02:30 becomes 03:00 on the day that skips 02:30,
-// and the first 02:30 on the day that repeats it. time.Date guarantees neither, and could put 02:30 after 03:15.
+// whenClockReaches returns the first moment at which the wall clock in zone shows the given reading or a later one. The
+// reading is expressed as a time in UTC.
+//
+// Daylight saving time makes this differ from time.Date. In Berlin, for example, the result for 02:30 is 03:00 on the
+// day that skips 02:30, and the first 02:30 on the day that repeats it. time.Date does not guarantee either result, and
+// could return a later moment for 02:30 than for 03:15.
 func whenClockReaches(reading time.Time, zone *time.Location) time.Time {
 	offsetAt := func(t time.Time) time.Duration {
 		_, seconds := t.In(zone).Zone()

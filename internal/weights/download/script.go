@@ -13,9 +13,9 @@ import (
 //go:embed packed.txt
 var packed string
 
-// script returns the Python program that performs a download. The container's command is the only way to deliver the
-// program, and every Pod stores its own copy of the command in etcd. The program is therefore compressed, in a way that
-// needs only Python modules that huggingface_hub also needs.
+// script returns the Python program that performs a download. The program is compressed, because it can only be
+// delivered in the container's command, and etcd stores a copy of that command for every Pod. Decompressing it requires
+// only Python modules that huggingface_hub also requires.
 func script() string {
 	_, modules, _ := strings.Cut(strings.TrimSpace(packed), "\n")
 	return `import base64,zlib

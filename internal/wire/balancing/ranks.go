@@ -26,7 +26,7 @@ type PortRanks struct {
 	// First is the number of the port's first rank within its role replica. Metrics and user-facing output number ranks
 	// that way, whereas RankHeader starts from 0 at each port.
 	First int `json:"first,omitzero"`
-	// Replica is the name of the entry Pod. It is the same for all ports of one role replica, whose ranks can hang or
-	// crash together.
+	// Replica identifies the port's role replica by the name of its entry Pod. All ports of a role replica share this
+	// value, because their ranks can hang or crash together.
 	Replica string `json:"replica"`
 }

@@ -14,7 +14,8 @@ import (
 // HTTPRoute has no space for it. Package internal/wire/modelrenames sends each request to a Pod that knows the
 // requested name.
 
-// Replica describes a server that receives requests or has yet to be created. T identifies the server's revision.
+// Replica describes a model server that either receives requests or has not been created yet. The type parameter T is
+// the type that identifies a revision.
 type Replica[T comparable] struct {
 	Revision T
 	// IsWanted is true if the model should have the replica now or, if the model is scaled to zero, after its next cold

@@ -31,8 +31,8 @@ type Analyzer struct {
 	HoldRolloutOn string
 	// Report is the Gateway's report on the model's Pods. It is nil if the model is not behind Gangway's own Gateway.
 	Report *podreport.Report
-	// Replica returns the Pods of the replica whose entry Pod has the given name, starting with that Pod. It returns nil if the entry Pod
-	// does not exist.
+	// Replica returns the Pods of the replica whose entry Pod has the given name, starting with that Pod. It returns
+	// nil if the entry Pod does not exist.
 	Replica func(name string) []*corev1.Pod
 	Now     time.Time
 }
@@ -41,13 +41,17 @@ func (a Analyzer) countedErrors() string {
 	return cmp.Or(a.HoldRolloutOn, workloadv1alpha1.HoldOnServerErrors)
 }
 
-// Compares reports whether the Gateway compares the model's new revisions with its old Pods at all.
+// Compares reports whether the Gateway compares the responses of the model's new revisions with the old Pods'
+// responses. That requires Gangway's own Gateway, and a holdRolloutOn other than Never.
 func (a Analyzer) Compares() bool {
 	return a.Report != nil && a.HoldRolloutOn != workloadv1alpha1.HoldNever
 }
 
-// Review updates copies of the recorded entries with the Gateway's report. It returns the entries whose revisions have
-// failed, and the entry whose comparison is still running, or nil. A change of holdRolloutOn drops all entries.
+// Review updates status.judgedRevisions, which has one Entry for each new revision whose responses the Gateway compares
+// with the old Pods' responses. It adds the failures that the Gateway has reported to copies of the recorded entries.
+//
+// It returns the entries of the revisions that fail requests, and the entry of the revision that is still being
+// compared, or nil. Entries that were recorded under a different holdRolloutOn setting are dropped.
 func (a Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	for _, e := range recorded {
 		e = *e.DeepCopy()
@@ -66,7 +70,8 @@ func (a Analyzer) Review(recorded []Entry) (failed []Entry, open *Entry) {
 	return failed, open
 }
 
-// Open returns a new entry, which asks the Gateway to start comparing a revision with the old Pods.
+// Open returns a new entry for status.judgedRevisions, which asks the Gateway to start comparing a revision's responses
+// with the old Pods' responses.
 func (a Analyzer) Open(revision string) *Entry {
 	return &Entry{Revision: revision, HoldRolloutOn: a.countedErrors(), Since: metav1.NewTime(a.Now.Truncate(time.Second))}
 }

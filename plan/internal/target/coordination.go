@@ -28,8 +28,8 @@ type Progress struct {
 	Callers []string
 	// waitsForPartners is true if this prefill or decode role cannot continue until its counterpart does.
 	waitsForPartners bool
-	// limit is how many replicas maxSkew allows to start their update. It depends on the progress of the role named by
-	// Slowest.
+	// limit is the number of replicas that maxSkew allows to start their update. Slowest is the name of the role whose
+	// progress determines that number.
 	limit   int
 	Slowest string
 }

@@ -24,7 +24,9 @@ func findCurrent(m *Model, role, name string) *state.Revision {
 		return cmp.Or(m.RestoredInUse(role), m.Update)
 	}
 	if facts.LacksWeights(named) {
-		named = nil // The revision was replaced while its weights were downloading, so it never had Pods for a pause or a partition to keep.
+		// Ignore the recorded revision, because it was replaced while its weights were still downloading. It never had
+		// Pods, so a pause or a partition has nothing to keep on it.
+		named = nil
 	}
 	var oldest, working *state.Revision
 	for _, g := range m.Groups {

@@ -53,7 +53,9 @@ func setUnprovenLimits(m *Model) {
 		if t.NothingServes() {
 			t.maxAtRisk = maxAtRiskFromZero(limits, m.Pool.Surge)
 		}
-		// Every updated group depends on the unproven revision in order to serve, so maxAtRisk is the only limit.
+		// The whole group gets the new revision, which has not yet proven that it can serve, so every updated group is
+		// at risk of not serving. t.maxAtRisk already limits the number of such groups, so the pool needs no limit of
+		// its own.
 		t.pools[m.Pool] = unprovenPoolLimits{remaining: math.MaxInt, safe: 0}
 		return
 	}
@@ -67,9 +69,10 @@ func setUnprovenLimits(m *Model) {
 	}
 }
 
-// maxAtRiskFromZero returns how many groups can get an unproven revision while nothing serves. A model that scales up from zero has
-// no surge yet, so maxSurge would come out of the groups that it needs. With a partition, the protected groups start with the old
-// revision and serve, so the canary can use maxSurge too.
+// maxAtRiskFromZero returns how many groups can get an unproven revision (one that has not yet served for
+// minReadySeconds) while nothing serves. A model that scales up from zero has no surge groups yet, so only the actual
+// surge counts. Allowing maxSurge would put more of the required groups at risk. With a partition, the protected groups
+// start with the old revision and serve, so the canary can use maxSurge too.
 func maxAtRiskFromZero(limits rollout.Limits, surge int) int {
 	if limits.Partition > 0 {
 		return limits.MaxUnavailable + limits.MaxSurge
@@ -204,9 +207,9 @@ func groupRank(m *Model, g *Group) int {
 // it, so an unproven revision on that replica cannot put the group at risk.
 func isSurgeReplica(u *Unit) bool { return u.Surge && !u.isGroup() }
 
-// Allows reports whether one more group or role replica can get an unproven update revision. The limit of the unit's
-// pool must not be used up. If the unit's group cannot serve without the unit, the group must also fit within
-// maxAtRisk.
+// Allows reports whether one more group or role replica can get an update revision that has not yet proven that it can
+// serve. The limit of u's pool must not be used up. If u's group cannot serve without u, the number of groups that
+// depend on that revision must also stay within l.maxAtRisk.
 func (l *UnprovenLimiter) Allows(u *Unit) bool {
 	p, isUnproven := l.pools[u.Pool]
 	if !isUnproven {
@@ -216,8 +219,8 @@ func (l *UnprovenLimiter) Allows(u *Unit) bool {
 	return p.remaining > 0 && (!addsRisk || len(l.atRisk) < l.maxAtRisk)
 }
 
-// Add counts a group or role replica toward the limits. It is for a group or replica that has or will get the unproven
-// update revision.
+// Add counts a group or role replica that has or will get the unproven update revision toward the limits on that
+// revision.
 func (l *UnprovenLimiter) Add(u *Unit) {
 	p, isUnproven := l.pools[u.Pool]
 	if !isUnproven {

@@ -106,8 +106,9 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 	return ReasonDownloading, downloads
 }
 
-// isStillUnscheduled reports whether the download Job has no node yet, and replaces an earlier Job that got no Pod or
-// no node.
+// isStillUnscheduled reports whether a scheduling problem persists after the download Job was replaced. This is the
+// case if the last condition reports a Job that got no Pod or no node, and the current Job's Pod has no node yet
+// either.
 func isStillUnscheduled(in *Input, a *attempt, last metav1.Condition) bool {
 	return lackedPodOrNode(last) && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
 }

@@ -155,10 +155,10 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 	}
 }
 
-// isInColdStart reports whether a Ready entry Pod must wait for the rest of its group before it receives requests.
-// Usually, a Ready entry Pod would receive requests while no group is serving. For a model that scales to zero, the
-// Gateway buffers them instead. The wait ends at the progress deadline, because by then a wrong probe is a likelier
-// cause than a cold start.
+// isInColdStart reports whether a Ready entry Pod must wait for the rest of its group before it receives requests. This
+// applies only to a model that scales to zero, because the Gateway can buffer that model's requests. In other models, a
+// Ready entry Pod receives requests if no group is serving. The wait ends at the progress deadline, because by then a
+// misconfigured probe is a more likely cause than a cold start.
 func isInColdStart(o *arbiter.Outcome, r *state.Replica) bool {
 	buffersRequests, p := o.ScaleToZeroCondition != nil && o.ScaleToZeroCondition.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
 	return buffersRequests && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))

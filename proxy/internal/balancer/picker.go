@@ -125,7 +125,7 @@ func (r *Record) GlobalRank() (int, bool) {
 type SharedState struct {
 	load *load.Backend
 
-	// mu guards the following fields, the Records and the balancers.
+	// mu guards the fields below it, as well as each server's Record and the state of the load balancing algorithms.
 	mu *sync.Mutex
 	// latest lists the servers of the latest Config.
 	latest []Server

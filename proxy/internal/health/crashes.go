@@ -98,7 +98,8 @@ func (log *CallLog) hasOtherRequests(c *Call, state requestquarantine.IsolationS
 // call as alone on that server. The caller holds the mutex.
 func (s *Server) NoteCallOfPeer() { s.port.Log.peerAfter = s.port.Log.calls.Last }
 
-// InQuarantine returns the server's crash record, which identifies the server in the request quarantine.
+// InQuarantine returns the state that the request quarantine keeps for this server, such as its last crash. The
+// quarantine also uses the returned pointer to identify the server.
 func (s *Server) InQuarantine() *requestquarantine.Server { return &s.port.Log.crashes }
 
 // AsFailure completes f with the details of this call, for reporting to the quarantine. It returns nil if the server

@@ -57,7 +57,8 @@ func (c *Counts) Sample() demand.Report {
 	return report
 }
 
-// Advise applies the control plane's latest Advice to each Backend, and runs any load query that the advice contains.
+// Advise passes each Backend its part of the control plane's latest response to a load report. If that response asks
+// for the load of a Backend's servers, Advise also runs that query.
 func (c *Counts) Advise(advice demand.Advice) {
 	for name, b := range c.all() {
 		b.advise(advice[name])

@@ -240,7 +240,8 @@ func (w *Work) NoteOutput() {
 	p := w.unread.Swap(nil)
 	for p != nil && p.at != nil {
 		window := &p.at.window
-		if window.begun == 0 { // If window.begun is above 0, a metrics reading has already counted the oldest prompt as started.
+		// Count the oldest prompt as started, unless a metrics reading has already done so (window.begun > 0).
+		if window.begun == 0 {
 			window.begunSize += window.prompts[0].size
 		}
 		window.prompts[0].leave()

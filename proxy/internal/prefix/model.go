@@ -79,8 +79,9 @@ type Forecast struct {
 	depth float64
 }
 
-// A part of a prompt is detectable in the reported cached tokens only if it is larger than any engine's cache block
-// (minProbe), and larger than the error from counting bytes instead of tokens (1/minProbeDivisor of the prompt).
+// minProbe and minProbeDivisor set the minimum size at which part of a prompt can be detected in the number of cached
+// tokens that an engine reports. The part needs at least minProbe bytes, which exceeds any engine's cache block. It
+// also needs at least 1/minProbeDivisor of the prompt, which covers the error from counting bytes instead of tokens.
 const minProbe, minProbeDivisor = 4 << 10, 8
 
 func (c *Cache) forecast(p *Prompt, found match, m *Model) Forecast {

@@ -8,9 +8,10 @@ import (
 	"time"
 )
 
-// When a backend has a queue, a long list of prompts is split into parts that run on all servers at once. Every part
-// carries the list's parameters, so one harmful parameter could crash all servers. A list therefore begins in
-// isolation, during which its parts reach only two servers. Parts that have slots on other servers wait.
+// When a backend has a queue, a request with a long list of prompts is split into parts that run on all servers at
+// once. Every part carries the request's parameters, so one harmful parameter could crash all servers. To prevent that,
+// a list starts in isolation: its parts are sent to only two servers, and parts that were assigned to other servers
+// wait.
 //
 //   - Isolation ends when a part gets a response, or once IsolationTime has passed with nothing waiting in the two
 //     servers' engines. This gives the two servers a head start: if they crash later, the list fails before its parts
@@ -21,7 +22,8 @@ import (
 //     server.
 //   - Like a single request, a list fails when its crash count reaches two. That cancels its in-flight parts.
 //
-// Isolation cannot catch several harmful prompts that begin at the same time on different servers, later in their list.
+// Isolation does not protect against harmful prompts later in a list, if several of them start at the same time on
+// different servers.
 
 // errListFailed ends a list of prompts that has become a suspect (a request that may have crashed servers). The client
 // may send the list again.

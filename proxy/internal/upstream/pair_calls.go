@@ -31,8 +31,9 @@ type pairCalls struct {
 	prefill, decode *assignment
 	// calledDecode is true once the decode call has taken over the job of releasing the decode assignment.
 	calledDecode bool
-	// An assignment belongs to the goroutine that makes its call. Other goroutines report a server's failures through
-	// these observers.
+	// prefillObserver and decodeObserver let other goroutines report a failure of the prefill or decode server. Those
+	// goroutines cannot use the assignments above, because each assignment belongs to the goroutine that makes its
+	// call.
 	prefillObserver *assignment
 	decodeObserver  atomic.Pointer[assignment]
 }

@@ -88,8 +88,8 @@ func (d *round) runsEngine() bool {
 	return d.rules.ToModel && call != nil && call.AwaitsEngine()
 }
 
-// handleFailure records a failed attempt for the server's health, the quarantine and the rollout's comparison of
-// versions. It reports whether to retry the request on another server.
+// handleFailure records a failed attempt in the server's health state, in the request quarantine, and in the comparison
+// of old and new Pods during a rollout. It reports whether to retry the request on another server.
 func (d *round) handleFailure(r result, e resend.Ending) (shouldRetry bool) {
 	d.rules.Note(e)
 	d.compareFailure(d.asEvidence(r, e))

@@ -27,8 +27,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// readCluster reads all cluster state that the choices depend on. Many users may read only their own namespace, so a
-// Forbidden error is ignored for most kinds.
+// readCluster reads the cluster state that the serve command needs to generate a model's manifest. It ignores a
+// Forbidden error for most kinds of object, because many users may read only their own namespace.
 func (r *runner) readCluster(ctx context.Context) (c manifest.Cluster, err error) {
 	c.Namespace, err = r.Namespace()
 	if err != nil {

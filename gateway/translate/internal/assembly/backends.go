@@ -19,7 +19,8 @@ func (in Input) backend(use attachment.BackendUse) *policy.Backend {
 	b, found := in.Backends.Get(use.Backend), in.Servers.Of(use.Backend)
 	plain := policy.Backend{Backend: b.Backend, Addresses: found.Addresses, FollowsTLSListener: use.Encrypted}
 	plain.ScaleToZero.Unschedulable = plain.ScaleToZero.Unschedulable || found.CannotActivate
-	// For a model that waits to be swapped in, the leader has already decided whether the cause is Kueue or another model.
+	// If the model is waiting to be swapped in, keep WaitsForQuota as it is. The control plane's leader has already
+	// decided whether the model is waiting for Kueue or for another model.
 	if !plain.ScaleToZero.WaitsForTurn {
 		plain.ScaleToZero.WaitsForQuota = found.WaitsForQuota
 	}
@@ -82,7 +83,9 @@ func withPods(settings *balancing.Settings, found *backendservers.Servers) *bala
 func (in Input) withSizes(settings *balancing.Settings, b *backends.Backend) *balancing.Settings {
 	own := ptr.Deref(settings, balancing.Settings{})
 	watchesEngines := in.watchesEngines(own.Queue, b)
-	// With prefill and decode roles, the load balancer chooses among prefill servers, which do not have slots.
+	// The prefix-aware load balancer uses each server's number of slots (the requests that it can run concurrently).
+	// That does not apply with prefill and decode roles, where it chooses among prefill servers, which do not have
+	// slots.
 	picksBySlots := hasRequests(b) && cmp.Or(own.Type, balancing.PrefixAware) == balancing.PrefixAware && own.PrefillDecode == nil
 	var sizes backendservers.Sizes
 	if b.OfModel.Model.IsModel() && (watchesEngines || picksBySlots) {
@@ -98,8 +101,9 @@ func (in Input) withSizes(settings *balancing.Settings, b *backends.Backend) *ba
 	return &own
 }
 
-// watchesEngines reports whether the proxy must monitor the backend's engines for a queue or an autoscaler. This
-// includes a model's queue with a fixed number of slots, which needs to know how fast the model processes prompts.
+// watchesEngines reports whether the proxy must monitor the backend's engines for a queue or an autoscaler. Even a
+// model's queue with a fixed number of concurrent requests per server needs monitoring, because the queue must know how
+// fast the model processes prompts.
 func (in Input) watchesEngines(queue balancing.Queue, b *backends.Backend) bool {
 	model := b.OfModel.Model
 	return queue.FollowsEngines || model.IsModel() && hasRequests(b) && (queue.RequestsPerServer > 0 || in.Cluster.IsAutoscaled(model))

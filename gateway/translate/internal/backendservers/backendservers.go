@@ -43,7 +43,8 @@ type Finder struct {
 	// Checked returns the servers that a model's health checks must cover: those that have served and are still
 	// running. It returns nil if there are none.
 	Checked func(backends.ModelPort) *balancing.Checked
-	// Sizes returns the capacity of a model's servers, as the engine flags in their Pods specify it.
+	// Sizes returns the capacity of each of a model's servers, which it reads from the engine flags in the server's
+	// Pod.
 	Sizes func(backends.ModelPort) *Sizes
 }
 

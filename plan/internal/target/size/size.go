@@ -98,7 +98,7 @@ func (u Unit) tier() int {
 // Change lists the positions or ordinals that are added to and removed from a pool. Both lists are sorted.
 type Change struct{ Add, Remove []int }
 
-// Adds reports whether n is in Add.
+// Adds reports whether the change adds the position or ordinal n to the pool.
 func (c Change) Adds(n int) bool {
 	_, found := slices.BinarySearch(c.Add, n)
 	return found

@@ -49,7 +49,8 @@ func (p *Policy) userOfKey(client string, key tokenpolicy.Key, sent *Credentials
 	return name, nil
 }
 
-// UserInBody returns the canonical name of the user that a request body names, or "". The caller can choose this name freely.
+// UserInBody returns the canonical name of the user that a request body specifies, or "" if there is none. The name is
+// not verified, so the sender of the request can choose any name.
 func UserInBody(p *payload.Request) string {
 	name := p.Text(payload.SafetyIdentifier)
 	if spending.NamesNobody(name) {

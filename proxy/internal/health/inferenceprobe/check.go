@@ -107,8 +107,9 @@ type Check struct {
 	// counters is the last reading of the engine's progress counters. It is empty if they have not been read since the
 	// engine was last found Working.
 	counters string
-	// failures counts the consecutive failed checks. silentSince is when the checks began to show that the engine is
-	// silent, or zero if the last check did not show that.
+	// failures counts the consecutive failed checks. silentSince is the time of the first of the consecutive checks
+	// that found the engine silent. It is zero if the last check had another result, or if the engine may only have
+	// been full.
 	failures    int
 	silentSince time.Time
 }

@@ -52,8 +52,8 @@ func sum(samples ...sample) (all sample) {
 	return all
 }
 
-// isFull reports whether requests were waiting in more than half of the readings, that is, in most servers. If they
-// wait in only a few servers, the other servers still have capacity for them.
+// isFull reports whether most servers had waiting requests, which means more than half of the readings in the sample.
+// Waiting requests on only a few servers do not count, because the other servers still have capacity for them.
 func (s sample) isFull() bool { return 2*s.withWaiting > s.readings }
 
 // fillsCache reports whether the KV cache was more than half full on average. Half is enough, because one long prompt

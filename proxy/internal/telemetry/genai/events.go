@@ -257,7 +257,8 @@ func (o *Output) keepFinalResponse(e *encoder, response object) {
 			return
 		}
 	}
-	// Without the final response, the record would lack the items that were never streamed.
+	// The final response was not recorded. If it has output items and none were streamed, the record lacks those items,
+	// so mark the record as truncated.
 	if !output.isEmpty() && len(o.stream.order) == 0 {
 		o.truncated = true
 	}

@@ -129,7 +129,9 @@ func (r *Rules) MayHaveActed(e Ending) bool {
 	switch e {
 	case Dead, MaybeDead, TimedOut, Errored, Broken:
 		return r.effects != inference.NoEffects
-	case Full, Stopping: // vLLM submits the request to its engine again after each tool call, and the engine can reject it then.
+	case Full, Stopping:
+		// Even a rejected request may already have run tools. vLLM resubmits the request to its engine after each tool
+		// call, and the engine can reject it at that point.
 		return r.effects == inference.RunsTools
 	}
 	return false

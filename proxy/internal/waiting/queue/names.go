@@ -54,7 +54,8 @@ func (q *queue) isScaledToZeroFor(t *Ticket) bool {
 	return q.isScaledToZero() || q.ScaleToZero.Model != "" && t.servers != nil && !t.servers.Ready
 }
 
-// regroup moves the waiting requests into the right lines after the backend's Names have changed.
+// regroup reassigns each waiting request to a waiting line. It is called when the model names that the backend's
+// servers know (q.Names) have changed, because a request's line depends on which servers can serve it.
 func (q *queue) regroup() {
 	q.restricted = nil
 	for t := range q.clients.waiting {

@@ -145,7 +145,8 @@ func titleOf(pod modelstatus.Part) string {
 	return title
 }
 
-// tally returns one Square for each Look that occurs, with the total count of the squares that have that Look.
+// tally groups the squares by the state that they show (their Look). It returns one Square per state, whose Count is
+// the total for that state.
 func tally(squares []Square) (counts []Square) {
 	byLook := map[Look]int{}
 	for _, s := range squares {

@@ -63,8 +63,8 @@ func waitersWithoutPods(in Input) []Waiter {
 		case awaitsSwap:
 			waiters = append(waiters, newWaiter(in.DRA, owner, WaitingForTurn, pods, swapstate.Read(reported[owner]).WaitsSince))
 		default:
-			// At least one replica is missing. If the model already has all of its replicas, the quota rejected the
-			// extra replica for a rollout or a drain.
+			// A quota has rejected Pods, so count at least one missing replica. Even if the model has all of its
+			// replicas, it is missing the extra replica that a rollout or a drain needs.
 			missing := max(1, int(model.Replicas)-countPodsWithGPUs(in.DRA, in.Pods, owner)/len(pods))
 			waiters = append(waiters, quotaWaiter(in.DRA, owner, pods, missing, conditions[rejection].LastTransitionTime.Time))
 		}

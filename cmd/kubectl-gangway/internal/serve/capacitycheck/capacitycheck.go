@@ -74,7 +74,8 @@ func Analyze(c Change, view capacity.View) (notes []string, refusal error) {
 	if c.QuotaForReplica != "" && !c.AllowsDowntime {
 		return nil, c.refuse("for its quota: "+c.QuotaForReplica, "to stop the old Pods anyway", []string{"ask for a higher quota"})
 	}
-	if namespacecheck.UsesSwapping(c.Model) { // Swapping frees GPUs for only one replica, so check only that replica.
+	// Model swapping frees GPUs for only one replica, so check the capacity for one replica only.
+	if namespacecheck.UsesSwapping(c.Model) {
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(modelinfo.PodsPerGroup(&c.Model.Spec)))], footprint.Demand{}
 	}
 	explain := c.explainer(view)

@@ -1,8 +1,8 @@
-// Package namespacecheck predicts whether a namespace would reject the Pods of a model that the serve command has
-// generated, so that the user learns of it before the model is applied.
+// Package namespacecheck predicts whether a namespace would reject a model's Pods. The serve command runs this check on
+// the model that it has generated, so that the user learns of a rejection before the model is applied.
 //
-// The API server evaluates one Pod in a dry run, which covers every admission policy. Quotas are checked separately,
-// because only they also depend on the number of Pods.
+// The API server evaluates one Pod in a dry run, which covers every admission policy. Quotas need a separate check,
+// because unlike the other policies they also depend on the number of Pods.
 package namespacecheck
 
 import (
