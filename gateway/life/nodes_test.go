@@ -37,7 +37,8 @@ var noticeTaints = map[string]string{
 // machine is the true state of a node, whether or not Kubernetes knows about it. The zero value is a healthy machine.
 type machine struct {
 	hasBrokenGPU, isCordoned, isTainted bool
-	// sparesServers is true if the broken GPU affects only engines that are starting, and not running servers.
+	// sparesServers is true if the broken GPU does not affect Ready entry Pods. Starting engines and worker Pods still
+	// crash.
 	sparesServers bool
 	// isContested is true once something has waited for the surge, GPUs or quota that a replica on this tainted node
 	// occupies.

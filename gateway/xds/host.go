@@ -68,7 +68,7 @@ func routeConfiguration(name string) *routev3.RouteConfiguration {
 		Name: name,
 		// Ignore the port, because a domain such as *.example.com cannot be combined with a wildcard for the port.
 		IgnorePortInHostMatching: true,
-		// A backend's header changes apply after those of its route.
+		// A backend's header changes apply after its route's header changes.
 		MostSpecificHeaderMutationsWins: true,
 	}
 }

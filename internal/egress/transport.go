@@ -51,8 +51,8 @@ type Options struct {
 	Dial        Dial
 }
 
-// Transport sends requests to user-supplied URLs, namely those of OIDC issuers, providers and Wasm modules. It ignores
-// environment variables such as HTTPS_PROXY.
+// Transport sends requests to user-supplied URLs for OIDC issuers, providers and Wasm modules. It ignores environment
+// variables such as HTTPS_PROXY.
 //
 // The Guard checks a direct connection when it is opened. For a connection through the HTTP proxy, the Guard would see
 // only the proxy's address, so the Transport resolves the host first. Each request, including each redirect, follows

@@ -56,8 +56,8 @@ func canonicalJSON(v any) ([]byte, error) {
 }
 
 // sortKeys sorts the fields of all JSON objects by name. When the API server patches the metadata of a
-// ControllerRevision, it encodes the data in this order. Data in another order would count as changed,
-// and the API server would reject every patch, including those of the garbage collector.
+// ControllerRevision, it encodes the data in this order. Data in another order would count as changed, and the API
+// server would reject every patch, including the garbage collector's patches.
 func sortKeys(b []byte) ([]byte, error) {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.UseNumber()

@@ -68,8 +68,8 @@ func (d *diagnoser) gatedByKueue(g *Group) *podproblem.Problem {
 	})(d, g)
 }
 
-// whyOutsideQuota returns why some Pods do not count against the quota that the model asks for, or nil if all of them
-// do.
+// whyOutsideQuota returns why some Pods of the kept groups do not count against the quota that the model asks for, or
+// nil if no enabled scheduler reports such Pods.
 func (d *diagnoser) whyOutsideQuota() *gang.Refusal {
 	kept := func(yield func(*corev1.Pod) bool) {
 		for i := range d.Groups {

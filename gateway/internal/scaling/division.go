@@ -45,8 +45,8 @@ func (d division) divide(replicas int) [autoscale.Sides]float64 {
 	added := all - earlier - update
 	switch {
 	case added < 0:
-		// In a scale-down, only the replicas that the partition holds back and the last replica of each revision are
-		// certain to remain.
+		// In a scale-down, only the replicas that the partition holds back, the last old replica and the last updated
+		// replica are certain to remain.
 		earlier = max(0, min(max(1, held, earlier+added), earlier, all-min(1, update)))
 		update = min(max(1, update+added), update, all)
 	case d.Growth == workloadv1alpha1.GrowthUpdate:

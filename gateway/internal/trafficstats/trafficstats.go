@@ -22,8 +22,8 @@ type Sum struct {
 	checks []adminapi.Check
 }
 
-// Measure scrapes the proxy Pod at address (host:port) now and at the end of the window, and adds the Pod's rates
-// during that time to the sum.
+// Measure scrapes the proxy Pod at address (host:port) now and at the end of the window. It adds the Pod's rates during
+// that time, and its final gauges and health checks, to the sum.
 func (s *Sum) Measure(ctx context.Context, address string, window time.Duration) error {
 	first, err := scrape(ctx, address)
 	if err != nil {

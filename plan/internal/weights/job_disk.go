@@ -22,8 +22,8 @@ import (
 // annotationAvoidsDisks marks a Job that avoids the nodes whose disks are too small for its image.
 const annotationAvoidsDisks = "gangway.dev/weights-avoids-small-disks"
 
-// avoidSmallDisks keeps a Job's Pod off the nodes whose disks are too small for its image. It changes nothing for an
-// image of unknown size.
+// avoidSmallDisks keeps a Job's Pod off the nodes whose disks are too small for its image. It changes nothing if the
+// image's size is unknown, or if the Pod's volume, node name or user-specified node selector leaves no alternative.
 func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	small := smallHosts(in)
 	if len(small) == 0 || pod.NodeName != "" {

@@ -126,7 +126,7 @@ func (c *Cluster) portsToSize() (ports []waiting.Port) {
 	return ports
 }
 
-// routed returns the addresses that receive new requests, including those of prefill servers.
+// routed returns the addresses that receive new requests, including prefill servers' addresses.
 func (c *Cluster) routed() (addresses []string) {
 	if c.prefill != nil {
 		addresses = c.prefill.routed()

@@ -76,8 +76,8 @@ func (p *port) Connect(ctx context.Context) error { return p.pool.Connect(ctx) }
 
 func (p *port) CloseIdle() { p.pool.CloseIdle() }
 
-// ports builds the ports and servers for one version of a Cluster, and reuses those of the previous version where
-// possible.
+// ports builds the ports and servers for one version of a Cluster, and reuses the previous version's ports and servers
+// where possible.
 type ports struct {
 	cluster   *Cluster
 	byAddress map[string]*port

@@ -35,8 +35,8 @@ func (c *Cluster) Loads() (all []adminapi.ServerLoad) {
 	return all
 }
 
-// Ranks returns the load of each data-parallel rank, including those of prefill servers, and leaves the model name in
-// the entries unset. It omits ports whose engine chooses the rank itself. It returns nil if c is nil.
+// Ranks returns the load of each data-parallel rank, including the ranks of prefill servers, and leaves the model name
+// in the entries unset. It omits ports whose engine chooses the rank itself. It returns nil if c is nil.
 func (c *Cluster) Ranks() (all []adminapi.Rank) {
 	if c == nil || c.settings.Balancing.Ranks == nil {
 		return nil

@@ -162,8 +162,8 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 	if audit != nil {
 		add(ir.Filter{Name: auditlog.Filter, Secret: audit.Encode()})
 	}
-	// The Pods keep their audit log while its parameters are invalid, so they still need the outbound HTTP proxy and
-	// its CA certificates.
+	// The Pods keep their audit log while its parameters are invalid, so they still need the company's outbound HTTP
+	// proxy and CA certificates.
 	mayExport := in.Cluster.Parameter(name, auditlog.TargetParameter) != ""
 	if !mayExport && !slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
 		return &all

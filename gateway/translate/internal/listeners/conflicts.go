@@ -9,9 +9,9 @@ import (
 )
 
 // markConflicts marks the listeners of one Gateway or ListenerSet that conflict with other listeners on their port.
-// preceding contains the listeners that have precedence: those of the Gateway and of older ListenerSets. Within one
-// object, no listener has precedence, so all conflicting listeners are marked. It returns the preceding listeners for
-// the next object.
+// preceding contains the listeners that have precedence: the Gateway's listeners and the listeners of older
+// ListenerSets. Within one object, no listener has precedence, so all conflicting listeners are marked. It returns the
+// preceding listeners for the next object.
 func markConflicts(preceding, listeners []*Listener) []*Listener {
 	var rest []*Listener
 	for _, l := range listeners {
@@ -49,8 +49,8 @@ func (l *Listener) canSharePort(other *Listener) bool {
 	return l.hasTLS() && other.hasTLS() || l.Protocol == gatewayv1.HTTPProtocolType && other.Protocol == gatewayv1.HTTPProtocolType
 }
 
-// markOverlaps marks the HTTPS listeners whose hostname overlaps with that of another TLS listener on the same port.
-// Clients may reuse a connection to one of those listeners for requests to the other.
+// markOverlaps marks the HTTPS listeners whose hostname overlaps with the hostname of another TLS listener on the same
+// port. Clients may reuse a connection to one of those listeners for requests to the other.
 func markOverlaps(listeners []*Listener) {
 	type name struct {
 		port   int32

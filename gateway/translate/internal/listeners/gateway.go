@@ -23,7 +23,7 @@ type reader struct {
 }
 
 // read translates the Gateway and its ListenerSets, which must be sorted oldest first. The Gateway's own listeners take
-// precedence over those of the ListenerSets.
+// precedence over the ListenerSets' listeners.
 func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway {
 	g := &Gateway{Parent: r.parent(objectindex.Gateway, r.gateway), UID: r.gateway.UID, isDefault: HasScope(r.gateway.Spec.DefaultScope)}
 	for i := range r.gateway.Spec.Listeners {

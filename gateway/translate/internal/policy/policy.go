@@ -67,10 +67,11 @@ type Effects struct {
 	// Filters process the target's requests. A backend can have at most one. The Filters of an invalid policy are
 	// dropped.
 	Filters []ir.Filter
-	// IsAccessPolicy is true if the policy restricts requests. If such a policy is invalid, or the rule that it targets
-	// is gone, routes respond with status 503 instead of being served without the policy. The same applies if the
-	// listener that it targets is gone, and only one other listener could be that listener's replacement. An access
-	// policy that loses a conflict is merely skipped, except as described for Authenticates and IsPrivate.
+	// IsAccessPolicy is true if requests must not be served without the policy, so it fails closed. If such a policy is
+	// invalid, or the rule that it targets is gone, routes respond with status 503 instead of being served without the
+	// policy. The same applies if the listener that it targets is gone, and only one other listener could be that
+	// listener's replacement. An access policy that loses a conflict is merely skipped, except as described for
+	// Authenticates and IsPrivate.
 	IsAccessPolicy bool
 	// Authenticates is true if the policy requires an API key or a token. If it loses a conflict to a policy that does
 	// not, routes respond with status 503.

@@ -28,7 +28,8 @@ type events struct {
 	// key is the index in textKeys of the key that matched last, and offset is where that key ended in the event. The
 	// next event is checked there first. offset is reset after an event that had to be parsed.
 	key, offset int
-	// total is the number of events with text in the whole stream.
+	// total is the number of events with text in the whole stream, plus the number of token IDs that were streamed
+	// without text.
 	total int64
 	// outputs holds the running count of output tokens for each choice. It is nil unless the proxy has asked for the
 	// running usage of a request with several choices.

@@ -224,8 +224,8 @@ func (j *joinedResponse) Read(p []byte) (int, error) {
 	return n, j.err
 }
 
-// failInResponse ends a response that has already begun with an error. A stream gets an error event, which tells the
-// client more than a closed connection would.
+// failInResponse ends a response with an error after that response has begun. A stream gets an error event, which tells
+// the client more than a closed connection would.
 func (j *joinedResponse) failInResponse(err error) {
 	j.parts.close()
 	failure := j.closeFailed()

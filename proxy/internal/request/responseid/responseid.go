@@ -34,8 +34,8 @@ const (
 	headerSize   = 9
 
 	// formatText and formatHex are the values of the format byte. formatText is followed by the ID, a space and the
-	// model name. formatHex is used for an ID that consists of usualPrefix and hex digits, which are packed into half
-	// the space.
+	// model name. formatHex is used if there is no model name and the ID consists of usualPrefix and hex digits, which
+	// are packed into half the space.
 	formatText, formatHex = 0, 1
 
 	// maxID is the maximum length of an ID that can be sealed. maxSealed is the maximum length of a sealed ID without

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// AppendLine appends the Record to a buffer as one line of JSON. The output is identical to that of encoding/json,
+// AppendLine appends the Record to a buffer as one line of JSON. The output is identical to encoding/json's output,
 // whose reflection would take 6% of a small request's CPU time. A test compares the two, and fails if a field is
 // missing here.
 func (r *Record) AppendLine(to []byte) []byte {

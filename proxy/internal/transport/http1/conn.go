@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
 )
 
-// maxHeaderBytes limits the total size of a response's headers, including those of any 1xx responses before it.
+// maxHeaderBytes limits the total size of a response's headers, including the headers of any 1xx responses before it.
 const maxHeaderBytes = 1 << 20
 
 // readBuffer is the size of a connection's read buffer. It is small because every open stream needs its own buffer.
