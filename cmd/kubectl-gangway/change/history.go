@@ -48,7 +48,7 @@ type history struct {
 	revisions []*appsv1.ControllerRevision
 	// update is the revision that matches the spec, or nil if Gangway has not stored it yet.
 	update *appsv1.ControllerRevision
-	// whyCommand is the command that errors suggest. Only readHistory sets it.
+	// whyCommand is the command that errors suggest.
 	whyCommand string
 }
 
@@ -58,20 +58,20 @@ func readHistory(ctx context.Context, o *cli.Options, c client.Client, argument 
 	if err != nil {
 		return nil, err
 	}
-	h, err := readRevisions(ctx, c, ms)
-	if err != nil {
-		return nil, err
-	}
-	h.whyCommand = kubectlFor(o).gangway("why", ms)
-	return h, nil
+	return readRevisions(ctx, c, ms, kubectlFor(o))
 }
 
-func readRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) (*history, error) {
+func readRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing, kubectl commandFormatter) (*history, error) {
 	var list appsv1.ControllerRevisionList
 	if err := c.List(ctx, &list, client.InNamespace(ms.Namespace), client.MatchingLabels{names.LabelModelServing: ms.Name}); err != nil {
 		return nil, fmt.Errorf("read the revisions of ModelServing %q: %w", ms.Name, err)
 	}
-	return historyOf(ms, list.Items)
+	h, err := historyOf(ms, list.Items)
+	if err != nil {
+		return nil, err
+	}
+	h.whyCommand = kubectl.gangway("why", ms)
+	return h, nil
 }
 
 func historyOf(ms *workloadv1alpha1.ModelServing, all []appsv1.ControllerRevision) (*history, error) {

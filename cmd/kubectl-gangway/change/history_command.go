@@ -124,7 +124,7 @@ func printRevisions(out io.Writer, now clock.PassiveClock, revisions []Revision,
 // the first argument.
 func completeRevisions(o *cli.Options) cobra.CompletionFunc {
 	return completeFromModel(o, func(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) ([]string, error) {
-		h, err := readRevisions(ctx, c, ms)
+		h, err := readRevisions(ctx, c, ms, kubectlFor(o))
 		if err != nil {
 			return nil, err
 		}

@@ -48,7 +48,7 @@ func (w *writer) withRollout(ctx context.Context, c client.Client, change editMo
 		var groups *outdatedGroups
 		// An error is ignored, because a user who is allowed to change a model does not need permission to read its
 		// Pods.
-		if s, err := readPodsAndRevisions(ctx, c, changed); err == nil {
+		if s, err := w.readPodsAndRevisions(ctx, c, changed); err == nil {
 			groups = new(countOutdated(s, w.Clock.Now()))
 		}
 		result.next = describe(changed, groups, w.kubectl)
@@ -56,8 +56,8 @@ func (w *writer) withRollout(ctx context.Context, c client.Client, change editMo
 	}
 }
 
-func readPodsAndRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
-	h, err := readRevisions(ctx, c, ms)
+func (w *writer) readPodsAndRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
+	h, err := readRevisions(ctx, c, ms, w.kubectl)
 	if err != nil {
 		return state.Snapshot{}, err
 	}

@@ -58,7 +58,8 @@ func start(ctx context.Context, o *cli.Options, connection adminclient.Connectio
 	relay := chat.Relay{Cluster: c.config.Host, Reader: objects, Dial: c.dial}
 	// The commands that the page suggests name the kubeconfig context explicitly, because the user may have switched
 	// contexts since the console started.
-	commands := shell.Cluster{Kubeconfig: *o.Config.KubeConfig, Context: c.context}
+	commands := shell.ClusterOf(o)
+	commands.Context = c.context
 	frame := framer{lister: lister, heartbeat: heartbeat, context: cmp.Or(c.context, c.config.Host), commands: commands}
 
 	mux := http.NewServeMux()

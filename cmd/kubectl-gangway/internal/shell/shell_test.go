@@ -22,6 +22,9 @@ func TestKubectlRepeatsTheClusterAndUserButNoCredentials(t *testing.T) {
 		"--context=a":                                 "-n team --context=a",
 		"--cluster=a --user=b":                        "--cluster=a --user=b -n team",
 		"-s https://a.example --token=secret":         "--server=https://a.example -n team",
+		"-s https://me:secret@a.example":              "--server=https://a.example -n team",
+		"--insecure-skip-tls-verify":                  "--insecure-skip-tls-verify=true -n team",
+		"--tls-server-name=a":                         "--tls-server-name=a -n team",
 		"--as=a --as-uid=1 --as-group=b --as-group=c": "--as=a --as-uid=1 --as-group=b --as-group=c -n team",
 	} {
 		o, cmd := cli.NewOptions(genericiooptions.IOStreams{}), &cobra.Command{}
