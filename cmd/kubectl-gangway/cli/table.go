@@ -49,8 +49,11 @@ func (t Table) Write(w io.Writer, width int) {
 				continue
 			}
 			if c.Text != "" && (width <= 0 || used < width) {
-				text := c.Text
-				if left := width - used; width > 0 && pad+len([]rune(text)) > left {
+				text, needed := c.Text, pad+len([]rune(c.Text))
+				if hasVisibleCell(row[column+1:], widths[column+1:]) {
+					needed++ // Leave space for the ellipsis that shows that later cells are missing.
+				}
+				if left := width - used; width > 0 && needed > left {
 					pad = min(pad, left-1)
 					text = string([]rune(text)[:left-pad-1]) + "…"
 				}
@@ -65,4 +68,13 @@ func (t Table) Write(w io.Writer, width int) {
 		}
 		fmt.Fprintln(w, line)
 	}
+}
+
+func hasVisibleCell(cells []Cell, widths []int) bool {
+	for i, c := range cells {
+		if c.Text != "" && widths[i] > 0 {
+			return true
+		}
+	}
+	return false
 }

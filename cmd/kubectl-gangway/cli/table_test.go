@@ -10,7 +10,8 @@ func TestTableEndsALineWhereItIsTruncated(t *testing.T) {
 	for width, want := range map[int]string{
 		0:  "NAME        STATE   AGE\nlong-name   Ready   1d\n",
 		22: "NAME        STATE   A…\nlong-name   Ready   1d\n",
-		17: "NAME        STATE\nlong-name   Ready\n",
+		18: "NAME        STATE…\nlong-name   Ready…\n",
+		17: "NAME        STAT…\nlong-name   Read…\n",
 		15: "NAME        ST…\nlong-name   Re…\n",
 		12: "NAME       …\nlong-name  …\n",
 		6:  "NAME …\nlong-…\n",
