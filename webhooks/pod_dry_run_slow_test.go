@@ -1,12 +1,14 @@
 package webhooks
 
 import (
+	"context"
 	"encoding/json"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -24,7 +26,11 @@ func TestSlowValidPodOverridesTemplateErrors(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasSuffix(r.URL.Path, "/pods") {
 			pod, _ := io.ReadAll(r.Body)
-			<-rejected
+			select {
+			case <-rejected:
+			case <-r.Context().Done():
+				return
+			}
 			w.Header().Set("Content-Type", runtime.ContentTypeProtobuf)
 			_, _ = w.Write(pod)
 			return
@@ -43,7 +49,9 @@ func TestSlowValidPodOverridesTemplateErrors(t *testing.T) {
 		t.Fatal(err)
 	}
 	ms := gangwaytesting.MakeModelServing("sample").Role(gangwaytesting.MakeRole("main").Obj()).Obj()
-	got := dryRun.run(t.Context(), ms.Namespace, modelServingTemplates(ms), true)[0]
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	got := dryRun.run(ctx, ms.Namespace, modelServingTemplates(ms), true)[0]
 	if len(got.Causes) > 0 || got.Rejection != "" || got.NotChecked != "" {
 		t.Errorf("got %+v, want a valid template", got)
 	}

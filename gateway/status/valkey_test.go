@@ -163,13 +163,11 @@ func TestAValkeyFailureDoesNotDelayTheCheckForOlderProxyPods(t *testing.T) {
 	b.report("1", valkeyerror.Unreachable)
 	b.expectFailure("True Unreachable")
 	b.disconnect(0)
-	b.get(b.policy)
-	if err := yaml.UnmarshalStrict([]byte(`{apiKeys: {secret: keys}, allowedClients: [a]}`), &b.policy.Spec); err != nil {
-		t.Fatal(err)
-	}
-	if err := b.client.Update(t.Context(), b.policy); err != nil {
-		t.Fatal(err)
-	}
+	b.change(b.policy, func() {
+		if err := yaml.UnmarshalStrict([]byte(`{apiKeys: {secret: keys}, allowedClients: [a]}`), &b.policy.Spec); err != nil {
+			t.Fatal(err)
+		}
+	})
 	b.publishWithStore("redis://valkey")
 	b.expect(b.policy, b.conditions, "Accepted", "which is older than")
 	if result, err := b.writer.ReconcileTokenPolicy(t.Context(), b.policy); err != nil || result.RequeueAfter != 5*time.Second {
