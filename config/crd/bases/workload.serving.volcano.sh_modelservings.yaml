@@ -99,10 +99,10 @@ spec:
                     x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces lists the other namespaces that
-                      can share the host. Use `*` to allow all namespaces. One namespace
-                      owns the host, and only the list in that namespace''s first
-                      model applies. Since: Gangway 0.2.0. Limits: up to 64 items.
-                      Example: ["team-b"]'
+                      can share the host. Use `*` to allow all namespaces. A host
+                      belongs to one namespace. Gangway reads this field only from
+                      the first model in that namespace to claim the host. Since:
+                      Gangway 0.2.0. Limits: up to 64 items. Example: ["team-b"]'
                     example:
                     - team-b
                     items:
@@ -10464,8 +10464,10 @@ spec:
                   Gangway removes an entry when its partition or template changes.
                   Since: Gangway 0.4.0.'
                 items:
-                  description: OrdinalPartitionStatus records a percentage partition
-                    that behaves as in Gangway 0.2.0.
+                  description: |-
+                    OrdinalPartitionStatus records a percentage partition that still protects the lowest ordinals, regardless of their
+                    revisions, as it did in Gangway 0.2.0. Other percentage partitions keep that percentage of the replicas on the
+                    current revision, regardless of their ordinals.
                   properties:
                     partition:
                       description: Partition is the partition percentage at the time
