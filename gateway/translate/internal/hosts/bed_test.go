@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -16,7 +17,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/provider"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
@@ -32,11 +32,17 @@ type bed struct {
 	attachments *attachment.Attachments
 }
 
+// mockAIService accepts every AIService, so that routes can use one as a backend.
+var mockAIService = policy.Kind{
+	Name: objectindex.AIService, Targets: []string{objectindex.AIService},
+	Translate: func(*objectindex.Cluster, metav1.Object, types.NamespacedName) policy.Result { return policy.Result{} },
+}
+
 func newBed(objects *objectindex.Objects) *bed {
 	c := objectindex.New()
 	gateways, all := listeners.New(c, translatetest.Controller, 0), backends.New(c)
 	attachments := attachment.New(attachment.Input{Cluster: c, Gateways: gateways, Routes: routes.New(c, gateways, all, routes.Limits{})})
-	h := New(c, gateways, attachments, targets.New(targets.Input{Cluster: c, Gateways: gateways, Attachments: attachments, Kinds: []policy.Kind{provider.Kind}}))
+	h := New(c, gateways, attachments, targets.New(targets.Input{Cluster: c, Gateways: gateways, Attachments: attachments, Kinds: []policy.Kind{mockAIService}}))
 	c.Update(objects)
 	return &bed{h, gateways, attachments}
 }

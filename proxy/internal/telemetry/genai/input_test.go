@@ -230,7 +230,8 @@ func TestJSONInUTF16OrUTF32IsRecordedAsUTF8(t *testing.T) {
 		unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
 		utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM), utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM),
 	} {
-		for start, want := range map[string]string{"": "", "\ufeff": "\ufeff", "\n": `\n`, "\ufeff ": "\ufeff "} {
+		for _, start := range []string{"", "\ufeff", "\n", "\ufeff "} {
+			want := strings.ReplaceAll(start, "\n", `\n`)
 			record := func(prompt string, limit int) Content {
 				body, err := wide.NewEncoder().Bytes([]byte(start + `{"prompt":"` + prompt + `"}`))
 				if err != nil {
