@@ -20,8 +20,9 @@ var twoNodeGang = shape{strings.ReplaceAll(withAWorker, "GPUS", fmt.Sprint(gpusP
 
 func TestSmallModelsDoNotStarveALargeOne(t *testing.T) {
 	t.Parallel()
-	// Each small model is idle for less than half of the period, so they are never idle at the same time.
-	const period, scaleToZero = 10 * time.Second, "{idleSeconds: 86400, yieldSeconds: 6, holdSeconds: 240}"
+	// Each small model is idle for less than half of the period, so they are never idle at the same time. A pause must
+	// reach the proxy Pods and be confirmed within that idle time, which takes several seconds on a busy machine.
+	const period, scaleToZero = 24 * time.Second, "{idleSeconds: 86400, yieldSeconds: 13, holdSeconds: 240}"
 	p := newPool(t, 2)
 	small := []*pooledModel{p.addWith(t, "a", volcanoPod, scaleToZero), p.addWith(t, "b", kubernetesVLLM, scaleToZero)}
 	for _, m := range small {
