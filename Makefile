@@ -8,8 +8,10 @@ MAKEFLAGS += --no-print-directory
 export CGO_ENABLED := 0
 # Without paths, all clones share what is compiled. Without debug information, compiling and linking are faster.
 COMMON_FLAGS := -trimpath -gcflags=all=-dwarf=false -ldflags=-w
-# Without inlining, compiling is faster. The standard library keeps inlining, so that Go's runtime stays fast.
-NO_INLINING := '-gcflags=all=-l -dwarf=false' -gcflags=std=-dwarf=false
+# Without inlining, compiling is faster. The standard library keeps inlining, so that Go's runtime stays fast. The patterns
+# select modules by top-level domain, because Go 1.27's pattern std misses the packages that only a test imports. Their
+# flags would then differ between tests, and everything that depends on them would be compiled several times.
+NO_INLINING := $(foreach domain,com io org in dev sh cat xyz,'-gcflags=....$(domain)/...=-l -dwarf=false')
 GOALS_WITH_INLINING := image release publish bench bench-%
 # A nested make inherits GOFLAGS, in which only the other flags are the user's.
 USER_FLAGS := $(subst $(COMMON_FLAGS),,$(subst $(NO_INLINING),,$(shell go env GOFLAGS 2>/dev/null)))

@@ -3,6 +3,7 @@ package hack_test
 import (
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -23,7 +24,7 @@ func flagsOf(t *testing.T, target, given string) string {
 
 func TestImagesReleasesAndBenchmarksKeepInlining(t *testing.T) {
 	development := flagsOf(t, "build", "-buildvcs=false")
-	if !strings.Contains(development, "all=-l ") || !strings.Contains(development, "-buildvcs=false") {
+	if !strings.Contains(development, "=-l ") || !strings.Contains(development, "-buildvcs=false") {
 		t.Errorf("make build has %q, want the user's flag and no inlining", development)
 	}
 	if nested := flagsOf(t, "build", development); nested != development {
@@ -33,6 +34,22 @@ func TestImagesReleasesAndBenchmarksKeepInlining(t *testing.T) {
 		const want = "-trimpath -gcflags=all=-dwarf=false -ldflags=-w -buildvcs=false"
 		if got := flagsOf(t, target, development); got != want {
 			t.Errorf("make %s has %q, want %q", target, got, want)
+		}
+	}
+}
+
+// This package has only tests, so it imports the standard library only through them.
+func TestOnlyTheStandardLibraryKeepsInliningInTests(t *testing.T) {
+	cmd := exec.Command("go", "test", "-a", "-n", "-c", "-vet=off", "-o", os.DevNull, ".")
+	cmd.Env = append(os.Environ(), "GOFLAGS="+flagsOf(t, "build", "-buildvcs=false"))
+	commands, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", cmd, err, commands)
+	}
+	for pkg, wantInlining := range map[string]bool{"os/exec": true, "testing": true, "github.com/gangway-serving/gangway/hack_test": false} {
+		compile := regexp.MustCompile(`/compile .* -p ` + pkg + ` .*`).FindString(string(commands))
+		if hasInlining := !strings.Contains(compile, " -l "); compile == "" || hasInlining != wantInlining {
+			t.Errorf("want inlining=%t for %s, but its command is %q", wantInlining, pkg, compile)
 		}
 	}
 }
