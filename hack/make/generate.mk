@@ -7,8 +7,7 @@ docs: $(SITE)/node_modules/.package-lock.json ## Build the documentation's websi
 docs-serve: $(SITE)/node_modules/.package-lock.json ## Serve the documentation's website on localhost, and reload it after changes
 	@$(SITE)/node_modules/.bin/vitepress dev docs
 
-$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks e2e/agents e2e/console): %/node_modules/.package-lock.json: %/package-lock.json
-	@hack/need.sh npm nodejs npm
+$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks e2e/agents e2e/console): %/node_modules/.package-lock.json: %/package-lock.json | need-npm
 	@npm --prefix=$* ci --prefer-offline --no-audit
 
 PLUGINS := examples/wasm
@@ -28,8 +27,7 @@ bin/wasm/redact.wasm: $(wildcard $(PLUGINS)/redact/Cargo.* $(PLUGINS)/redact/src
 	$(CARGO) build $(CARGO_FLAGS)
 	mkdir -p $(@D) && cp bin/cargo/wasm32-unknown-unknown/release/redact.wasm $@
 
-$(PLUGINS)/node_modules/.package-lock.json: $(PLUGINS)/package-lock.json
-	@hack/need.sh npm nodejs npm
+$(PLUGINS)/node_modules/.package-lock.json: $(PLUGINS)/package-lock.json | need-npm
 	@npm --prefix=$(PLUGINS) ci --prefer-offline --no-audit
 
 release: ## Build the archives of kubectl gangway for all platforms in dist/release; optional: VERSION=v0.1.0

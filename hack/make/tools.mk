@@ -94,8 +94,9 @@ need-linux: need-go
 need-root:
 	@[[ $$EUID == 0 ]] || { echo "error: this target adds network addresses to the machine; run it as root" >&2; exit 1; }
 
+# Debian's Node.js is too old, so hack/need.sh must not install it. npm itself rejects an old version.
 need-npm:
-	@hack/need.sh npm nodejs npm
+	@command -v npm >/dev/null || { echo "error: npm is missing; install Node.js 26 from https://nodejs.org and run it again" >&2; exit 1; }
 
 # The SDKs for Python are in the environment of vLLM.
 need-sdks: vllm e2e/sdks/node_modules/.package-lock.json

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -19,7 +20,7 @@ var prerequisites = map[string]struct{ packages, target string }{
 	"git":             {"git", "need-git"},
 	"ip":              {"iproute2", "need-iproute"},
 	"nginx":           {"nginx", "need-nginx"},
-	"npm":             {"nodejs npm", "need-npm"},
+	"npm":             {"", "need-npm"}, // Debian's Node.js is too old.
 	"prometheus":      {"prometheus", "need-prometheus"},
 	"python3":         {"python3", "need-python"},
 	"redis-server":    {"redis-server", "need-redis"},
@@ -65,6 +66,9 @@ func (m machine) unsupported(p phase) string {
 
 // missing names the programs of a phase that hack/need.sh would neither find nor install, or returns "".
 func (m machine) missing(p phase) string {
+	if slices.Contains(p.programs, "npm") && !m.has("npm") {
+		return "needs Node.js 26 with npm (https://nodejs.org)"
+	}
 	var programs, packages []string
 	for _, program := range p.programs {
 		hasValkey := program == "redis-server" && m.has("valkey-server")

@@ -94,7 +94,7 @@ var tests = []phase{
 	{name: "envtest-race", suite: allSuite, after: []string{"envtest", "race-build"}, programs: []string{"gcc", "redis-server", "npm", squidWithTLS}},
 	{name: "docs-test", suite: allSuite, after: []string{"envtest-race"}, programs: []string{"npm", "chromium"}},
 	{name: "e2e-sglang-ranks", suite: allSuite, after: []string{"e2e-audit"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
-	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-sglang-ranks"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
+	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-sglang-ranks"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm"}},
 	{
 		name: "e2e-kueue", suite: allSuite, after: []string{"e2e-sglang"},
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "python3"},

@@ -14,10 +14,11 @@ var wholeMachine = machine{"linux", true, networkCapabilities, func(string) bool
 func TestChoose(t *testing.T) {
 	all := func(string) bool { return true }
 	onlyApt := func(program string) bool { return program == "apt-get" }
+	aptAndNode := func(program string) bool { return program == "apt-get" || program == "npm" }
 	noChromium := func(program string) bool { return program != "chromium" }
 	noSquid := func(program string) bool { return program != squidWithTLS }
 	noRedis := func(program string) bool { return program != "redis-server" }
-	root, user := machine{"linux", true, networkCapabilities, onlyApt}, machine{"linux", false, 0, all}
+	root, user := machine{"linux", true, networkCapabilities, aptAndNode}, machine{"linux", false, 0, all}
 	for _, tt := range []struct {
 		name, phases string // after "-all" or "-full" for those suites
 		machine      machine
@@ -40,7 +41,8 @@ func TestChoose(t *testing.T) {
 		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
-		{"missing programs", "-full", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install redis-server nodejs npm"}},
+		{"missing programs", "-full", machine{"linux", false, 0, aptAndNode}, []string{"error: ", "e2e needs prometheus", "install redis-server)"}},
+		{"root without Node.js", "lint", machine{"linux", true, networkCapabilities, onlyApt}, []string{"error: lint needs Node.js 26"}},
 		{"a missing compiler", "race-build", machine{"linux", false, 0, onlyApt}, []string{"error: ", "install gcc libc6-dev"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
