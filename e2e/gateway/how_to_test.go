@@ -38,7 +38,7 @@ func TestVLLMImageFollowsTheGuideToAnExpiredToken(t *testing.T) {
 	g.open(t, "guide/cache-weights.md")
 	g.replace(t, "COMMIT", commit)
 	g.follow(t, "Update to a newer commit")
-	g.awaitOutput(t, "kubectl gangway why chat", "token")
+	g.awaitOutput(t, "kubectl gangway why chat", "check that HF_TOKEN is valid")
 	g.awaitOutput(t, "ask chat -i", "200 OK")
 
 	g.mustRun(t, "HF_TOKEN=hf_new")
@@ -128,7 +128,11 @@ func TestVLLMRecipeForAPackageAndAToolParser(t *testing.T) {
 	// The test's Pods reach only the cluster, so pip finds the package in a directory of this machine.
 	const requirement = "json-repair==0.50.0"
 	p.mustRun(t, filepath.Join(root, "e2e/vllm/run.sh")+" python3 -m pip download --quiet --no-deps --dest=wheels "+requirement)
-	manifest := strings.Replace(blocks[1], requirement, "--no-index, --find-links="+filepath.Join(p.folder, "wheels")+", "+requirement, 1)
+	manifest := strings.NewReplacer(
+		requirement, "--no-index, --find-links=/wheels, "+requirement,
+		"volumeMounts: [", "volumeMounts: [{name: wheels, mountPath: /wheels}, ",
+		"volumes: [", fmt.Sprintf("volumes: [{name: wheels, hostPath: {path: %q}}, ", filepath.Join(p.folder, "wheels")),
+	).Replace(blocks[1])
 	p.mustRun(t, blocks[0]+"kubectl apply -f - <<'END'\n"+manifest+"END\nkubectl wait ms/tools --for=condition=Ready --timeout=15m")
 
 	gangwaytesting.Eventually(t, "the parser has made a tool call", func(context.Context) error {
