@@ -251,6 +251,11 @@ func runRequeues(g *generator) ([]string, error) {
 		if g.IntN(3) == 0 {
 			c.do("set roleReplicas a 3", "run-now") // Scale up during the failure, because the added replicas get their own Workloads.
 		}
+		// A canary is a new version, but it does not correct the replicas that the partition protects.
+		hasCanary := byRole(&c.modelServing().Spec) && g.IntN(2) == 0
+		if hasCanary {
+			c.do("set roleReplicas a 3", "set rolePartition a 1", "set image a "+g.Pick("canary", "broken-canary"), g.Pick("run-now", "crash"))
+		}
 		disturb := func() string {
 			if all := c.ownedPods(); len(all) > 0 {
 				return g.Pick("crash", "delete "+all[g.IntN(len(all))].Name)
@@ -266,6 +271,9 @@ func runRequeues(g *generator) ([]string, error) {
 			g.covered[correctsHeldModel]++
 		}
 		c.do("set image a fixed")
+		if hasCanary {
+			c.do("set rolePartition a 0")
+		}
 		c.interleave(func() string { return "crash" })
 		c.do("run-now")
 		c.checkNoInheritedBackoff()

@@ -3,13 +3,16 @@ package plan_test
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
 )
 
 // This file checks that Kueue's backoffs and deactivations apply to the version that caused them, and only to that
@@ -71,7 +74,7 @@ func (sim *simulation) recordTimeout(w *kueue.Workload) {
 }
 
 // checkNoInheritedBackoff checks, once the simulation has settled, that no Pods are held back for the timeouts of a version that their
-// Workload no longer has.
+// Workload no longer has and the model no longer wants.
 func (sim *simulation) checkNoInheritedBackoff() {
 	for _, w := range sim.workloads() {
 		members, reason := sim.membersOf(w.Name), evictionOf(w).Reason
@@ -80,10 +83,24 @@ func (sim *simulation) checkNoInheritedBackoff() {
 		if !isHeldBack(w) || !isDueToTimeout || isEvicting || len(members) == 0 {
 			continue
 		}
-		if blamed := sim.kueue.history.holds.blamed[w.UID]; !hasVersions(members, blamed) {
+		blamed := maps.Clone(sim.kueue.history.holds.blamed[w.UID])
+		maps.DeleteFunc(blamed, func(version string, _ bool) bool { return sim.stillWants(version, members) })
+		if !hasVersions(members, blamed) {
 			sim.violate("inherits a backoff: Workload %s is held back for %v, but has Pod %s of %s", w.Name, blamed, members[0].Name, roleVersionOf(members[0]))
 		}
 	}
+}
+
+// stillWants reports whether the spec has a role version, or whether a partition keeps it for a replica that has no Pod
+// among a Workload's members at the moment.
+func (sim *simulation) stillWants(version string, members []*corev1.Pod) bool {
+	name, hash, _ := strings.Cut(version, "=")
+	ms := sim.modelServing()
+	hasPod := slices.ContainsFunc(members, func(p *corev1.Pod) bool { return originalLabel(p, names.LabelRole) == name })
+	isProtected := slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
+		return r.Name == name && protectedOrdinals(r.Partition) > 0
+	})
+	return revision.TemplateOf(ms).RoleHashes[name] == hash || isProtected && !hasPod
 }
 
 // hasVersions reports whether each of the given role versions has a Pod in all.

@@ -23,6 +23,8 @@ type Template struct {
 type Role struct {
 	*workloadv1alpha1.Role
 	Required int
+	// Version is the hash of the role's template.
+	Version string
 }
 
 // Required returns how many of a role's replicas must be scheduled together. Without minRoleReplicas, all replicas are
@@ -83,6 +85,8 @@ type Replica struct {
 	Required bool
 	// Needed is true if the group cannot serve without the replica, or if a rollout has freed capacity for it.
 	Needed bool
+	// KeepsRevision is true if a partition or a pause excludes the replica from rollouts.
+	KeepsRevision bool
 	// Version is the role template hash of the replica's active Pods or, if it has none, of its new Pods. It is "" if there are neither.
 	Version             string
 	Active, Terminating []*corev1.Pod

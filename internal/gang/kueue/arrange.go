@@ -32,8 +32,9 @@ import (
 type arranger struct {
 	ms                   *workloadv1alpha1.ModelServing
 	queue, priorityClass string
-	// revision is the hash of the revision that the group is moving to.
+	// revision is the hash of the revision that the group is moving to, and versions lists its role templates as role=hash.
 	revision string
+	versions []string
 }
 
 // replica is a role replica, along with its current and assigned Workloads.
@@ -93,14 +94,14 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 // required replicas have quota. Otherwise it uses queueTogether, unless that would bypass a backoff or deactivation.
 func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	described := g.Replicas()
-	replicas, workloads := readReplicas(described), readWorkloads(g.Objects)
+	replicas, workloads := readReplicas(described), a.readWorkloads(g.Objects)
 	a.keepQuota(g.Name, replicas, workloads)
 	workloads.closeInheritedBackoffs(replicas, a.revision)
 	if slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads) {
 		return replicas, workloads
 	}
 
-	requeued, renewed := readReplicas(described), readWorkloads(g.Objects)
+	requeued, renewed := readReplicas(described), a.readWorkloads(g.Objects)
 	if main := renewed[g.Name]; main != nil {
 		main.isClosed = main.isClosed || workloads[g.Name].hasInheritedBackoff()
 	}
@@ -219,10 +220,11 @@ func (a arranger) keepQuota(group string, replicas []*replica, workloads workloa
 
 // promote reserves vacant slots in admitted Workloads for replicas that are still waiting for quota, and marks those
 // replicas for recreation. For example, a replacement replica has to queue while the Pods that it replaces are
-// terminating, and can take their slots afterward.
+// terminating, and can take their slots afterward. A replica that Kueue holds back stays where it is, because
+// returnToHeldWorkloads would undo the move, and its Pods would be recreated in a loop.
 func (a arranger) promote(replicas []*replica, workloads workloads) {
 	for _, r := range replicas {
-		if r.Template == nil || r.current == nil || r.isStarted() || workloads.admits(r) {
+		if r.Template == nil || r.current == nil || r.isStarted() || workloads.admits(r) || workloads.holdsBack(r) {
 			continue
 		}
 		pods := a.shapeOf(r).pods(r.workers())

@@ -72,17 +72,28 @@ func (w *occupancy) addVersion(role, version string) {
 // templates, so that an upgrade does not end a backoff.
 func (w *occupancy) versionRecord() string {
 	recorded, hasTimeouts := w.observed.Annotations[annotationVersions], w.observed.hasTimeoutsToInherit()
-	current := cmp.Or(strings.Join(w.versions, ","), recorded)
 	// Without waitForPodsReady, Kueue never sets the PodsReady condition.
 	needsRecord := hasTimeouts && (!w.observed.isAdmitted() || meta.FindStatusCondition(w.observed.Status.Conditions, conditionPodsReady) != nil)
 	switch {
 	case recorded == "" && !needsRecord && w.observed.Labels[podmeta.LabelModelServing] != "":
 		return ""
-	case recorded != "" && recorded != current && hasTimeouts:
+	case recorded == "" || !hasTimeouts:
+		return cmp.Or(strings.Join(w.versions, ","), recorded)
+	case w.differsFrom(strings.Split(recorded, ",")):
 		return inheritedTimeouts
 	default:
-		return current
+		return recorded
 	}
+}
+
+// differsFrom reports whether the Workload's replicas have gained a version, or lost one that the group no longer wants.
+// Losing a wanted version is not a correction, because a replica can fall back to an earlier version without any edit.
+func (w *occupancy) differsFrom(recorded []string) bool {
+	isNew := func(version string) bool { return !slices.Contains(recorded, version) }
+	isDropped := func(version string) bool {
+		return !slices.Contains(w.versions, version) && !slices.Contains(w.wantedVersions, version)
+	}
+	return slices.ContainsFunc(w.versions, isNew) || len(w.versions) > 0 && slices.ContainsFunc(recorded, isDropped)
 }
 
 func (w *occupancy) hasInheritedBackoff() bool {
@@ -129,14 +140,14 @@ func (all workloads) holdsBack(r *replica) bool {
 //
 // A replica that waits for such a Workload to be admitted also counts as a new version. With maxUnavailable 0, the
 // rollout does not replace any replica before its surge replica is Ready. But the surge replica is optional, so it is
-// not queued until the required replicas have quota. Only a replica of the group's target revision counts, because
-// one that stays on an earlier revision is not a correction.
+// not queued until the required replicas have quota. The waiting replica counts only if it has the group's target
+// revision. It does not correct a replica that a partition or a pause keeps on the version that timed out.
 func (all workloads) closeInheritedBackoffs(replicas []*replica, revision string) {
 	isBehind := func(r *replica) bool {
 		return r.waits && r.Template != nil && r.current == nil && r.Revision == revision
 	}
 	for _, r := range replicas {
-		if !r.isRequired || !all.holdsBack(r) || !all.find(r.assigned).isHeldBackByTimeout() {
+		if !r.isRequired || r.KeepsRevision || !all.holdsBack(r) || !all.find(r.assigned).isHeldBackByTimeout() {
 			continue
 		}
 		for _, other := range replicas {

@@ -96,6 +96,11 @@ func TestGroupDoesNotEscapeAHoldByQueueingAnew(t *testing.T) {
 		g := groupOf(replicas, deactivated(evictedFor(reasonBackoffLimit, "a=v2")), recorded("m-0.a-1", "a=v1", conditionAdmitted, conditionPodsReady))
 		wantLayout(t, g, "a-0 joins m-0 of 1; a-1 joins m-0.a-1 of 1")
 	})
+	t.Run("a queued replica does not move to a vacant slot", func(t *testing.T) {
+		replicas := []testReplica{required("a-0").version("v2").queued("m-0", 1), optional("a-1").running("m-0.a-1", 1)}
+		g := groupOf(replicas, deactivated(evictedFor(reasonBackoffLimit, "a=v2")), adopted("m-0.a-1", 1, conditionAdmitted), adopted("m-0.a-2", 1, conditionAdmitted))
+		wantLayout(t, g, "delete m-0.a-2")
+	})
 	t.Run("an optional replica stays behind", func(t *testing.T) {
 		replicas := []testReplica{required("a-0"), optional("a-1").queued("m-0.a-1", 1)}
 		wantLayout(t, groupOf(replicas, deactivated(adopted("m-0.a-1", 1, conditionEvicted))), "a-0 joins m-0 of 1")

@@ -28,16 +28,19 @@ type occupancy struct {
 	kept []string
 	// versions lists the distinct role templates of the assigned replicas as role=hash, sorted.
 	versions []string
-	hasPods  bool
+	// wantedVersions lists the role templates of the revision that the group is moving to, in the same format.
+	wantedVersions []string
+	hasPods        bool
 	// isClosed is true if the Workload must be deleted before its name can be used for new Pods.
 	isClosed bool
 }
 
-func readWorkloads(objects []gang.Object) workloads {
+func (a arranger) readWorkloads(objects []gang.Object) workloads {
 	all := workloads{}
 	for _, o := range objects {
 		w := all.get(o.GetName())
 		w.observed, w.isClosed = o.(*Workload), o.GetDeletionTimestamp() != nil
+		w.wantedVersions = a.versions
 	}
 	return all
 }

@@ -123,7 +123,7 @@ func (m *Model) samplePods(g *Group, r *Replica) (pods []*corev1.Pod) {
 // that use this scheduler join its gangs.
 func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	describe := func(r *Replica, wanted bool) gang.Replica {
-		out := gang.Replica{ID: r.ID, Required: r.Priority == Required, Needed: r.Priority == Needed}
+		out := gang.Replica{ID: r.ID, Required: r.Priority == Required, Needed: r.Priority == Needed, KeepsRevision: r.Protected || m.Paused}
 		if wanted && getsPods && hasRole(r.target, r.Role) && m.usesGangsOf(s, r.target) {
 			role, _ := r.target.Template.Role(r.Role)
 			out.Template, out.NewPods = &role, func() []*corev1.Pod { return m.samplePods(g, r) }
@@ -201,7 +201,7 @@ func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 		} else if g.Due {
 			n = wantedReplicas(m, g, name)
 		}
-		roles[i] = gang.Role{Role: &t.Roles[i], Required: gang.Required(m.ModelServing, name, n)}
+		roles[i] = gang.Role{Role: &t.Roles[i], Required: gang.Required(m.ModelServing, name, n), Version: t.RoleHashes[name]}
 		if g.Record.MinRoleReplicas != nil {
 			roles[i].Required = min(n, g.Roles[i].Minimum)
 		}
