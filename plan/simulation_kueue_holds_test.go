@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -73,8 +72,8 @@ func (sim *simulation) recordTimeout(w *kueue.Workload) {
 	maps.Copy(h.blamed[w.UID], h.timed[w.UID])
 }
 
-// checkNoInheritedBackoff checks, once the simulation has settled, that no Pods are held back for the timeouts of a version that their
-// Workload no longer has and the model no longer wants.
+// checkNoInheritedBackoff checks, once the simulation has settled, that no Pods are held back for the timeouts of a version that has left
+// their Workload for good.
 func (sim *simulation) checkNoInheritedBackoff() {
 	for _, w := range sim.workloads() {
 		members, reason := sim.membersOf(w.Name), evictionOf(w).Reason
@@ -84,23 +83,20 @@ func (sim *simulation) checkNoInheritedBackoff() {
 			continue
 		}
 		blamed := maps.Clone(sim.kueue.history.holds.blamed[w.UID])
-		maps.DeleteFunc(blamed, func(version string, _ bool) bool { return sim.stillWants(version, members) })
+		maps.DeleteFunc(blamed, func(version string, _ bool) bool { return sim.mayReturn(version, members) })
 		if !hasVersions(members, blamed) {
 			sim.violate("inherits a backoff: Workload %s is held back for %v, but has Pod %s of %s", w.Name, blamed, members[0].Name, roleVersionOf(members[0]))
 		}
 	}
 }
 
-// stillWants reports whether the spec has a role version, or whether a partition keeps it for a replica that has no Pod
-// among a Workload's members at the moment.
-func (sim *simulation) stillWants(version string, members []*corev1.Pod) bool {
-	name, hash, _ := strings.Cut(version, "=")
-	ms := sim.modelServing()
-	hasPod := slices.ContainsFunc(members, func(p *corev1.Pod) bool { return originalLabel(p, names.LabelRole) == name })
-	isProtected := slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
-		return r.Name == name && protectedOrdinals(r.Partition) > 0
-	})
-	return revision.TemplateOf(ms).RoleHashes[name] == hash || isProtected && !hasPod
+// mayReturn reports whether a role version can come back to a Workload without an edit. It can if the spec has it, or
+// if the role has no Pod among the Workload's members yet, because a rollout may not have reached the missing replica.
+func (sim *simulation) mayReturn(version string, members []*corev1.Pod) bool {
+	role, hash, _ := strings.Cut(version, "=")
+	wanted, hasRole := revision.TemplateOf(sim.modelServing()).RoleHashes[role]
+	hasPod := slices.ContainsFunc(members, func(p *corev1.Pod) bool { return originalLabel(p, names.LabelRole) == role })
+	return wanted == hash || hasRole && !hasPod
 }
 
 // hasVersions reports whether each of the given role versions has a Pod in all.
