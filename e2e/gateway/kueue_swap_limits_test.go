@@ -68,15 +68,26 @@ func TestKueueDoesNotSwapInVain(t *testing.T) {
 				tc.before(t, q)
 			}
 			stop := first.keepBusy(t)
+			// The client retries, because the model stops waiting with its last request, and the steps below can outlast holdSeconds.
+			retrying, stopRetrying := context.WithCancel(t.Context())
+			defer stopRetrying()
+			waitedForQuota := func(err error) bool { return err != nil && strings.Contains(err.Error(), "model_waiting_for_quota") }
 			failed := make(chan error, 1)
-			go func() { failed <- second.ask(t.Context(), 0) }()
+			go func() {
+				err := second.ask(t.Context(), 0)
+				for retrying.Err() == nil && waitedForQuota(err) {
+					err = second.ask(t.Context(), 0)
+				}
+				failed <- err
+			}()
 			q.waitExplained(t, second.service, lacksQuota)
 			if tc.meanwhile != nil {
 				tc.meanwhile(t, q)
 			}
 			stop()
 			q.waitExplained(t, second.service, tc.cause)
-			if err := <-failed; err == nil || !strings.Contains(err.Error(), "model_waiting_for_quota") {
+			stopRetrying()
+			if err := <-failed; !waitedForQuota(err) {
 				t.Errorf("got %v, want model_waiting_for_quota", err)
 			}
 			if err := gangwaytesting.Equal(pods, first.podUIDs(t)); err != nil {
