@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -94,9 +95,10 @@ func (sim *simulation) checkNoInheritedBackoff() {
 // if the role has no Pod among the Workload's members yet, because a rollout may not have reached the missing replica.
 func (sim *simulation) mayReturn(version string, members []*corev1.Pod) bool {
 	role, hash, _ := strings.Cut(version, "=")
-	wanted, hasRole := revision.TemplateOf(sim.modelServing()).RoleHashes[role]
+	ms := sim.modelServing()
+	hasReplicas := slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return r.Name == role && *r.Replicas > 0 })
 	hasPod := slices.ContainsFunc(members, func(p *corev1.Pod) bool { return originalLabel(p, names.LabelRole) == role })
-	return wanted == hash || hasRole && !hasPod
+	return hasReplicas && (revision.TemplateOf(ms).RoleHashes[role] == hash || !hasPod)
 }
 
 // hasVersions reports whether each of the given role versions has a Pod in all.

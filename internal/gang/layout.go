@@ -85,7 +85,7 @@ type Replica struct {
 	Required bool
 	// Needed is true if the group cannot serve without the replica, or if a rollout has freed capacity for it.
 	Needed bool
-	// KeepsRevision is true if a partition or a pause excludes the replica from rollouts.
+	// KeepsRevision is true if its role's partition or a pause excludes the replica from rollouts.
 	KeepsRevision bool
 	// Version is the role template hash of the replica's active Pods or, if it has none, of its new Pods. It is "" if there are neither.
 	Version             string

@@ -32,9 +32,8 @@ import (
 type arranger struct {
 	ms                   *workloadv1alpha1.ModelServing
 	queue, priorityClass string
-	// revision is the hash of the revision that the group is moving to, and versions lists its role templates as role=hash.
-	revision string
-	versions []string
+	// target is the revision that the group is moving to.
+	target gang.Template
 }
 
 // replica is a role replica, along with its current and assigned Workloads.
@@ -94,14 +93,15 @@ func (a arranger) Arrange(g gang.Group) gang.Layout {
 // required replicas have quota. Otherwise it uses queueTogether, unless that would bypass a backoff or deactivation.
 func (a arranger) placeReplicas(g gang.Group) ([]*replica, workloads) {
 	described := g.Replicas()
-	replicas, workloads := readReplicas(described), a.readWorkloads(g.Objects)
+	wanted := a.wantedVersions(described)
+	replicas, workloads := readReplicas(described), readWorkloads(g.Objects, wanted)
 	a.keepQuota(g.Name, replicas, workloads)
-	workloads.closeInheritedBackoffs(replicas, a.revision)
+	workloads.closeInheritedBackoffs(replicas, a.target.Revision)
 	if slices.ContainsFunc(replicas, (*replica).isStarted) || a.hasRequiredQuota(replicas, workloads) {
 		return replicas, workloads
 	}
 
-	requeued, renewed := readReplicas(described), a.readWorkloads(g.Objects)
+	requeued, renewed := readReplicas(described), readWorkloads(g.Objects, wanted)
 	if main := renewed[g.Name]; main != nil {
 		main.isClosed = main.isClosed || workloads[g.Name].hasInheritedBackoff()
 	}

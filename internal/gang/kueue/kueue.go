@@ -92,11 +92,7 @@ func (Scheduler) IgnoredInPod(*corev1.PodSpec) []gang.Finding { return nil }
 
 // GangFor implements gang.Scheduler.
 func (Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
-	a := arranger{ms: ms, revision: t.Revision, queue: QueueOf(ms), priorityClass: ms.Labels[LabelPriorityClass]}
-	for _, role := range t.Roles {
-		a.versions = append(a.versions, versionEntry(role.Name, role.Version))
-	}
-	return a
+	return arranger{ms: ms, target: t, queue: QueueOf(ms), priorityClass: ms.Labels[LabelPriorityClass]}
 }
 
 // Dissolve implements gang.Scheduler. Admitted replicas keep their Workloads until they are replaced, because Kueue deletes the Pods

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
@@ -59,6 +60,20 @@ func (w *Workload) hasTimeoutsToInherit() bool {
 
 // versionEntry returns one item of the list in annotationVersions.
 func versionEntry(role, version string) string { return role + "=" + version }
+
+// wantedVersions returns the target version of each role that has a replica which a rollout may update. A user can
+// therefore give up a broken version by scaling its role to zero, or by raising the partition.
+func (a arranger) wantedVersions(replicas []gang.Replica) (wanted []string) {
+	for _, role := range a.target.Roles {
+		mayUpdate := func(r gang.Replica) bool {
+			return r.Template != nil && r.Template.Name == role.Name && !r.KeepsRevision
+		}
+		if slices.ContainsFunc(replicas, mayUpdate) {
+			wanted = append(wanted, versionEntry(role.Name, role.Version))
+		}
+	}
+	return wanted
+}
 
 func (w *occupancy) addVersion(role, version string) {
 	entry := versionEntry(role, version)

@@ -28,19 +28,19 @@ type occupancy struct {
 	kept []string
 	// versions lists the distinct role templates of the assigned replicas as role=hash, sorted.
 	versions []string
-	// wantedVersions lists the role templates of the revision that the group is moving to, in the same format.
+	// wantedVersions lists the role templates that the group's replicas are moving to, in the same format.
 	wantedVersions []string
 	hasPods        bool
 	// isClosed is true if the Workload must be deleted before its name can be used for new Pods.
 	isClosed bool
 }
 
-func (a arranger) readWorkloads(objects []gang.Object) workloads {
+func readWorkloads(objects []gang.Object, wantedVersions []string) workloads {
 	all := workloads{}
 	for _, o := range objects {
 		w := all.get(o.GetName())
 		w.observed, w.isClosed = o.(*Workload), o.GetDeletionTimestamp() != nil
-		w.wantedVersions = a.versions
+		w.wantedVersions = wantedVersions
 	}
 	return all
 }
