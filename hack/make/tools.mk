@@ -94,9 +94,10 @@ need-linux: need-go
 need-root:
 	@[[ $$EUID == 0 ]] || { echo "error: this target adds network addresses to the machine; run it as root" >&2; exit 1; }
 
-# Debian's Node.js is too old, so hack/need.sh must not install it. npm itself rejects an old version.
+# Debian's Node.js is too old, so hack/need.sh must not install it.
 need-npm:
-	@command -v npm >/dev/null || { echo "error: npm is missing; install Node.js 26 from https://nodejs.org and run it again" >&2; exit 1; }
+	@command -v npm >/dev/null && [[ $$(node --version) =~ ^v([0-9]+) ]] && (( BASH_REMATCH[1] >= 26 )) || \
+	  { echo "error: this target needs Node.js 26 or later with npm; install it from https://nodejs.org and run it again" >&2; exit 1; }
 
 # The SDKs for Python are in the environment of vLLM.
 need-sdks: vllm e2e/sdks/node_modules/.package-lock.json
