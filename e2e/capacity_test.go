@@ -149,7 +149,9 @@ var causes = []struct {
 	},
 	{
 		name: "the queue", onlyGangs: true, arrange: func(w *waiting) {
-			w.addNodes(1, "gpu=8")
+			// Volcano divides each resource among the queues in rounds, which leave a remainder. If this queue and the default
+			// queue each needed all GPUs of a pool, both would fall just short. The spare GPUs satisfy this queue in the first round.
+			w.addNodes(1, "gpu=16")
 			createForTest(w.T, &schedulingv1beta1.Queue{
 				ObjectMeta: metav1.ObjectMeta{Name: w.namespace}, Spec: schedulingv1beta1.QueueSpec{Capability: w.resources("gpu=4")},
 			})

@@ -116,7 +116,7 @@ func TestABusyModelKeepsItsGPUs(t *testing.T) {
 	p := newPool(t, 1)
 	busy := p.add(t, "llama", volcanoGang)
 	pods := busy.waitAwake(t)
-	waiting := p.addWith(t, "qwen", kubernetesVLLM, "{idleSeconds: 86400, yieldSeconds: 1, holdSeconds: 20}")
+	waiting := p.addWith(t, "qwen", kubernetesVLLM, "{idleSeconds: 86400, yieldSeconds: 1, holdSeconds: 60}") // The last request waits for a whole swap.
 	waiting.waitAsleep(t)
 	stop := busy.keepBusy(t)
 
