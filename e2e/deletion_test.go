@@ -25,9 +25,9 @@ import (
 )
 
 // The namespace controller deletes Pods before their owner. Gangway does not treat that as a failure.
+// This test does not run in parallel, because its namespace would be deleted only after those of dozens of other tests.
 func TestNamespaceDeletionCausesNoRecovery(t *testing.T) {
 	gangwaytesting.Variant(t)
-	t.Parallel()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}
 	create(t, ns)
 	ms := singleRole(t, 2, 1)

@@ -34,8 +34,9 @@ func TestAnIdleModelYieldsItsNodeToAModelThatFailsToStart(t *testing.T) {
 			}
 			t.Parallel()
 			p := newPool(t, 2)
-			idle, failing := p.add(t, "idle", volcanoPod), p.addWith(t, "failing", shape{onePod, scheduler, 1}, takesTurns, exitCodeFromConfigMap)
-			idle.waitAwake(t)
+			idle := p.add(t, "idle", volcanoPod)
+			idle.waitAwake(t) // Two schedulers that place Pods at the same time can choose the same node.
+			failing := p.addWith(t, "failing", shape{onePod, scheduler, 1}, takesTurns, exitCodeFromConfigMap)
 			failing.waitAwake(t)
 			healthyNode, broken := listPods(t, idle.pods...)[0].Spec.NodeName, listPods(t, failing.pods...)[0]
 
