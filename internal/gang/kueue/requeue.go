@@ -62,7 +62,7 @@ func (w *Workload) hasTimeoutsToInherit() bool {
 func versionEntry(role, version string) string { return role + "=" + version }
 
 // wantedVersions returns the target version of each role that has a replica which a rollout may update. A user can
-// therefore give up a broken version by scaling its role to zero, or by raising the partition.
+// therefore give up a broken version by scaling its role to zero.
 func (a arranger) wantedVersions(replicas []gang.Replica) (wanted []string) {
 	for _, role := range a.target.Roles {
 		mayUpdate := func(r gang.Replica) bool {
