@@ -2,6 +2,7 @@ package promptbatch
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -24,6 +25,8 @@ type list struct {
 	field    payload.Field
 	capacity func() queue.Capacity
 	rest     rest
+	// mustShrink is true if the queue has returned the previous part because too few slots were free.
+	mustShrink bool
 
 	// perPrompt is the number of sequences that each prompt starts. isCertain is true if each prompt is known to get
 	// exactly that many completions, which is not a given because engines differ in which of n, n_cmpl and best_of they
@@ -70,7 +73,7 @@ func hasShortOutputs(o *inference.Operation, p *payload.Request) (isLimited bool
 }
 
 // nextSize returns the number of prompts for the next part of the list, or 0 if that part should wait until a running
-// part ends.
+// part ends. canShrink is true if the part is too large to wait for its slots.
 //
 // A part occupies its slots until its longest completion ends, so it normally gets one prompt. However, a slot that
 // passes to another request stays empty for one engine step, which is significant for short outputs. With short
@@ -79,24 +82,30 @@ func hasShortOutputs(o *inference.Operation, p *payload.Request) (isLimited bool
 // If no slot is free and the list has no running part that will free any, a part with short outputs waits for a quarter
 // of the slots. With fewer slots, the list would progress very slowly on a busy model. A part with several prompts is
 // also limited to what fits into a server's prompt window.
-func (l *list) nextSize(othersRun bool) int64 {
+//
+// Another request can take the free slots before the part reaches the queue. A part that needs more than a quarter of
+// the slots is then returned. Its replacement needs at most a quarter, so it is never returned.
+func (l *list) nextSize(othersRun bool) (prompts int64, canShrink bool) {
 	capacity := l.capacity()
-	slots := capacity.Free
+	slots, quarter := capacity.Free, capacity.Most/4
 	switch {
 	case capacity.Most == 0: // The queue has been removed, so send all remaining prompts at once.
-		return l.rest.count
+		return l.rest.count, false
 	case !l.hasShortOutputs:
-		return 1
+		return 1, false
+	case l.mustShrink:
+		slots = min(cmp.Or(slots, quarter), quarter)
 	case othersRun && int64(slots) < l.perPrompt:
-		return 0
+		return 0, false
 	case slots == 0:
-		slots = capacity.Most / 4
+		slots = quarter
 	}
-	prompts := int64(min(slots, maxWeight)) / l.perPrompt
+	prompts = int64(min(slots, maxWeight)) / l.perPrompt
 	if capacity.Window > 0 {
 		prompts = min(prompts, int64(capacity.Window)/l.meanPromptSize)
 	}
-	return min(max(1, prompts), l.rest.count)
+	prompts = min(max(1, prompts), l.rest.count)
+	return prompts, prompts > 1 && prompts*l.perPrompt > int64(quarter)
 }
 
 // parameters returns the bytes of the request body before and after the list of prompts.

@@ -37,6 +37,7 @@ func (*listener) Context() context.Context { return context.Background() }
 type bed struct {
 	room queue.Capacity
 	// script has the response to each part, and the last one repeats. "busy" is a refusal of the queue, and "400 " a status.
+	// "shrink" returns a part that can shrink, and answers any other.
 	script []string
 	// sent has the prompts and the weight of each part.
 	sent []string
@@ -57,6 +58,10 @@ func (b *bed) respond(_ *request.Request, attempt *request.Attempt, r *http.Requ
 	switch {
 	case text == "busy":
 		return nil, errBusy
+	case text == "shrink" && attempt.CanShrink:
+		return nil, queue.ErrShrink
+	case text == "shrink":
+		text = oneChoice
 	case isRefusal:
 		response.StatusCode = http.StatusBadRequest
 	case strings.Contains(text, "data:"):
@@ -133,6 +138,18 @@ func TestWeightsAndParts(t *testing.T) {
 		if _, _, err := b.ask(t, cmp.Or(c.path, completions), c.body); err != nil || strings.Join(b.sent, " ") != c.want {
 			t.Errorf("%s: sent %s with the error %v, want %s", name, b.sent, err, c.want)
 		}
+	}
+}
+
+func TestAReturnedPartIsReplacedByASmallerOne(t *testing.T) {
+	b := &bed{room: queue.Capacity{Most: 4, Free: 3}, script: []string{"shrink"}}
+	_, answer, err := b.ask(t, completions, `{"max_tokens":1,"prompt":["a","b","c","d","e"]}`)
+	const want = `["a","b","c"]=3+2 ["a"]=1+4 ["b","c","d"]=3+1 ["b"]=1+3 ["c","d","e"]=3+0 ["c"]=1+2 ["d","e"]=2+0 ["d"]=1+1 ["e"]=1+0`
+	if got := strings.Join(b.sent, " "); err != nil || got != want {
+		t.Errorf("sent %s with the error %v, want %s", got, err, want)
+	}
+	if got := gjson.Get(answer, "choices.#.index").Raw; got != "[0,1,2,3,4]" {
+		t.Errorf("the choices have the indexes %s", got)
 	}
 }
 

@@ -2,6 +2,7 @@ package promptbatch
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 	"time"
@@ -117,16 +118,19 @@ func (all *parts) sendNext() {
 	if all.waiting != nil || all.list.rest.count == 0 || isHeldBack {
 		return
 	}
-	p := &part{from: all.list.rest, prompts: all.list.nextSize(all.running > 0), isEarly: all.running > 0}
-	if p.prompts == 0 {
+	size, canShrink := all.list.nextSize(all.running > 0)
+	if size == 0 {
 		return
 	}
+	all.list.mustShrink = false
+	p := &part{from: all.list.rest, prompts: size, isEarly: all.running > 0}
 	whole, prompts := all.list.payload, all.list.take(p.prompts)
 	// Give each part its own context. Middleware derives contexts that it never cancels, and for a long list these
 	// would pile up in the request's context.
 	ctx, cancel := context.WithCancel(all.message.Context())
 	s := &sender{part: p, list: all.message.Context(), passesOn: all.list.isCertain, events: all.events, closed: all.closed}
 	s.req = all.newRequest(p, s.tellAdmitted)
+	s.req.Attempt.CanShrink = canShrink
 	p.attempt, p.cancel = s.req.Attempt, cancel
 	p.buffered.begin(&all.buffer, all.list.repeated)
 	all.open, all.waiting = append(all.open, p), p
@@ -200,12 +204,16 @@ func (all *parts) follow(n partEvent) (isOwn bool) {
 		return false
 	}
 	all.waiting = nil
-	if n.err == nil || !p.isEarly {
+	switch {
+	case errors.Is(n.err, queue.ErrShrink):
+		all.list.mustShrink = true
+	case n.err != nil && p.isEarly:
+		// The part may have failed only because the other parts occupy the slots or the memory, so retry later.
+		all.isBackingOff = true
+	default:
 		return false
 	}
-	// The part may have failed only because the other parts occupy the slots or the memory, so put its prompts back and
-	// retry later.
-	all.list.rest, all.isBackingOff = p.from, true
+	all.list.rest = p.from
 	all.end(p)
 	return true
 }

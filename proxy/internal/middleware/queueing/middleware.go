@@ -118,7 +118,7 @@ func describe(req *request.Request, attempt *request.Attempt, r *http.Request) q
 	wanted := queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
-		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasFallback && !req.IsProbe,
+		LeavesIfDown: attempt.RunsModel() && attempt.Call.HasFallback && !req.IsProbe, CanShrink: attempt.CanShrink,
 	}
 	if req.MissedFallback {
 		wanted.MinTimeout = timeoutWithoutFallback

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"errors"
 	"slices"
 	"time"
 )
@@ -8,6 +9,9 @@ import (
 // nextPartTime is how long the queue expects the next part of a list of prompts. The part arrives within microseconds,
 // unless its client has disconnected or is not reading.
 const nextPartTime = 50 * time.Millisecond
+
+// ErrShrink asks a prompt list to replace a part with a smaller one. See Request.CanShrink.
+var ErrShrink = errors.New("the part needs more slots than are free")
 
 // nextParts tracks the parts of split prompt lists that are about to enter a queue. A list sends its next part only
 // when the previous part has started or ended. Without this tracking, lower-priority requests would take the free slots
@@ -24,9 +28,12 @@ type nextPart struct {
 // expectAfter is called when t, a part of a split prompt list, has just started or ended. It records that the list's
 // next part will follow, and does nothing if there are no later parts.
 func (all *nextParts) expectAfter(t *Ticket) {
-	if t.LaterSequences == 0 {
-		return
+	if t.LaterSequences > 0 {
+		all.expect(t)
 	}
+}
+
+func (all *nextParts) expect(t *Ticket) {
 	now := time.Now()
 	*all = slices.DeleteFunc(*all, func(p nextPart) bool { return p.follows == t.arrival || !now.Before(p.until) })
 	*all = append(*all, nextPart{client: t.client.clientKey, follows: t.arrival, until: now.Add(nextPartTime)})
@@ -43,6 +50,13 @@ func (all *nextParts) arrive(t *Ticket) {
 // comeBefore reports whether the queue expects a part of a prompt list that has a higher priority than t.
 func (all *nextParts) comeBefore(t *Ticket, now time.Time) bool {
 	return slices.ContainsFunc(*all, func(p nextPart) bool { return p.client.priority > t.Priority && now.Before(p.until) })
+}
+
+// shrink returns a waiting part to its prompt list, and keeps the free slots for the part that replaces it.
+func (q *queue) shrink(t *Ticket) {
+	q.nextParts.expect(t)
+	t.refusal = ErrShrink
+	q.drop(t)
 }
 
 // HandOnRest is called on an admitted part of a prompt list when the list's next part is being sent. It stops counting

@@ -164,11 +164,15 @@ func (q *queue) place(t *Ticket) {
 }
 
 // placeOn starts a request on server s if it fits there or s is nil. Otherwise it moves the request to one of that
-// server's lines.
+// server's lines, unless the request can shrink and fits on no server.
 func (q *queue) placeOn(t *Ticket, s *server) {
 	v := q.slots.vacancy(t.Priority)
 	if s == nil || v.fits(s, t) {
 		q.admit(t, s)
+		return
+	}
+	if t.CanShrink && !v.fitsAnywhere(t) {
+		q.shrink(t)
 		return
 	}
 	t.leaveLine()
@@ -217,9 +221,9 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	return cmp.Or(v.soonestFree(t), v.freest(t))
 }
 
-// admitAnywhere makes a last attempt to start a request that is about to be rejected, and reports whether it succeeded.
-// The request may have waited only for a possible scale-down to settle, or for the server with its cached prompt, and
-// neither justifies a rejection.
+// admitAnywhere makes a last attempt to start a request that is about to be rejected, and reports whether its wait has
+// ended. The request may have waited only for a possible scale-down to settle, or for the server with its cached
+// prompt, and neither justifies a rejection.
 func (q *queue) admitAnywhere(t *Ticket) bool {
 	q.refreshServers()
 	if !q.needsSlots(t) {
@@ -230,7 +234,7 @@ func (q *queue) admitAnywhere(t *Ticket) bool {
 		t.Prompt = nil
 		q.place(t)
 	}
-	return t.state == admitted
+	return t.state != waiting
 }
 
 // dissolveLines takes the requests that wait for a particular server, and returns them to the lines that are not tied

@@ -48,8 +48,8 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 	if !q.isScaledToZeroFor(t) {
 		// While slots are free, the proxy's own lack of queue space is no reason to reject a request.
 		t.ignoresWindows = reason == Stopped || reason == Full && !t.Overflows
-		hasBegun := q.admitAnywhere(t)
-		if hasBegun {
+		isDecided := q.admitAnywhere(t)
+		if isDecided {
 			return
 		}
 	}

@@ -30,6 +30,9 @@ type Request struct {
 	// Users ask for such overflow by configuring a short queue. A full queue therefore does not push the request into a
 	// server that is busy with prompts, where all other clients would wait behind it.
 	Overflows bool
+	// CanShrink is true for a part of a prompt list that was sized to fill the free slots. If other requests have taken
+	// some of them, the part gets ErrShrink, because the remaining slots would stay idle while it waited.
+	CanShrink bool
 	// MinTimeout is a lower bound for the queue's timeout for this request.
 	MinTimeout time.Duration
 	// LeavesIfDown is true if the request should go to another model when this model goes down during the wait.
@@ -118,8 +121,8 @@ func (t *Ticket) Admitted() bool { return t.atOnce }
 // Activating reports whether the model was scaled to zero, or possibly about to be, when the request arrived.
 func (t *Ticket) Activating() bool { return t.activating }
 
-// Wait blocks until the request is admitted, and then returns nil. Otherwise it returns a *Refusal or ctx's error. size
-// is the memory that the request uses while it waits, in bytes.
+// Wait blocks until the request is admitted, and then returns nil. Otherwise it returns a *Refusal, ErrShrink or ctx's
+// error. size is the memory that the request uses while it waits, in bytes.
 func (t *Ticket) Wait(ctx context.Context, size int64) error {
 	if ctx.Err() != nil { // A canceled request must not push another request out of the queue.
 		return ctx.Err()
