@@ -302,7 +302,7 @@ func TestVLLMWeightsInTheConsole(t *testing.T) {
 	defer ns.hub.StallDownloads()()
 	create(t, ns.gateway, ns.newModel(t, "ModelServing", fakeEngineImage, 1).Object)
 	p := openConsole(t, "--namespace="+ns.name)
-	p.await(t, rowOf(ns.name, "ms/modelserving"), `Downloading .* \d+% of 25\.2 MB.* Next Gangway waits for the download$`)
+	p.await(t, rowOf(ns.name, "ms/modelserving"), `Downloading .* \d+% of 25\.2 MB.* Next Gangway waits for the download to finish$`)
 	p.follow(t, "/models/"+ns.name+"/ms/modelserving")
 	p.awaitWordsOfWhy(t, ".why", ns.name, "ms/modelserving", func(a explain.Answer) []string { return []string{a.Findings[0].State} })
 	p.await(t, ".weights header", `^Weights [1-9]\d%$`)
