@@ -116,9 +116,6 @@ var readsOnly = regexp.MustCompile(`^kubectl gangway (status|why|history|plan)\b
 
 const settleTime = 15 * time.Second
 
-// slowDryRun matches a warning that depends on the load of the machine.
-var slowDryRun = regexp.MustCompile(`(?m)^Warning: .* Gangway could not check whether the API server would accept Pods .*\n`)
-
 // shell runs the commands of one page.
 type shell struct {
 	*testing.T
@@ -159,6 +156,5 @@ func (s *shell) run(command string, hidden bool) string {
 	if err != nil && (hidden || ctx.Err() != nil) {
 		s.Fatalf("%s: %v: %s", strings.TrimSpace(command), err, out)
 	}
-	out = slowDryRun.ReplaceAll(out, nil)
-	return strings.ReplaceAll(string(out), s.namespace, documentedNamespace)
+	return strings.ReplaceAll(transcript.WithoutSlowDryRuns(string(out)), s.namespace, documentedNamespace)
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/e2e/internal/transcript"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -31,7 +32,7 @@ func TestVLLMGuideToSpeech(t *testing.T) {
 		t.Parallel()
 		p := newSpeechPage(t)
 		command, want, _ := strings.Cut(codeUnder(t, p.text, "Serve a speech-to-text model")[0], "\n")
-		output := p.mustRun(t, strings.TrimPrefix(command, "$ ")+" 2>&1")
+		output := transcript.WithoutSlowDryRuns(p.mustRun(t, strings.TrimPrefix(command, "$ ")+" 2>&1"))
 		if !strings.HasPrefix(output, strings.TrimSuffix(want, "...\n")) {
 			t.Errorf("the page shows:\n%s", want)
 		}
