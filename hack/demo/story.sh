@@ -19,7 +19,6 @@ gang() {
   await_reason deepseek GangPending
   (($(scheduled llama) == 3 && $(scheduled deepseek) == 0)) || fail "only the 3 Pods of llama should be scheduled"
   prints "ms/llama is using 24" kubectl gangway why ms/deepseek
-  prints "3 Pods with 8 nvidia.com/gpu each" kubectl gangway gpus
 }
 
 refusal() {

@@ -6,6 +6,7 @@ run kubectl apply -k config/samples/prerequisites
 run kubectl apply -f config/samples/vllmservice.yaml
 run kubectl -n ai-demo wait --for=condition=Available vllmservice/qwen-demo --timeout=120s
 run kubectl -n ai-demo get vllmservice,deployment,service,httproute qwen-demo
+prints qwen-demo kubectl gangway gpus
 say "No controller handles this Gateway's class, and the status conditions report the problem:"
 run "kubectl -n ai-demo get vllmservice qwen-demo -o jsonpath='{range .status.conditions[*]}{.type}={.status} {.reason}: {.message}{\"\\n\"}{end}'"
 [[ $serving == true ]] || return 0
