@@ -39,7 +39,7 @@ type Attempt struct {
 	Pair *prefilldecode.Request
 	// Weight is the load that the request puts on a server.
 	load.Weight
-	// CanShrink is true if the request is a part of a prompt list that the queue may return with queue.ErrShrink.
+	// CanShrink is true if the queue may reject this part of a prompt list with queue.ErrShrink.
 	CanShrink bool
 
 	// Affinity holds what ties the request to a particular server. Preferred lists the addresses that an endpoint

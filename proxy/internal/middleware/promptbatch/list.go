@@ -25,7 +25,7 @@ type list struct {
 	field    payload.Field
 	capacity func() queue.Capacity
 	rest     rest
-	// mustShrink is true if the queue has returned the previous part because too few slots were free.
+	// mustShrink is true if the queue has rejected the previous part with queue.ErrShrink.
 	mustShrink bool
 
 	// perPrompt is the number of sequences that each prompt starts. isCertain is true if each prompt is known to get
@@ -73,7 +73,7 @@ func hasShortOutputs(o *inference.Operation, p *payload.Request) (isLimited bool
 }
 
 // nextSize returns the number of prompts for the next part of the list, or 0 if that part should wait until a running
-// part ends. canShrink is true if the part is too large to wait for its slots.
+// part ends. canShrink is true if the queue may reject the part with queue.ErrShrink instead of making it wait.
 //
 // A part occupies its slots until its longest completion ends, so it normally gets one prompt. However, a slot that
 // passes to another request stays empty for one engine step, which is significant for short outputs. With short
@@ -83,8 +83,9 @@ func hasShortOutputs(o *inference.Operation, p *payload.Request) (isLimited bool
 // of the slots. With fewer slots, the list would progress very slowly on a busy model. A part with several prompts is
 // also limited to what fits into a server's prompt window.
 //
-// Another request can take the free slots before the part reaches the queue. A part that needs more than a quarter of
-// the slots is then returned. Its replacement needs at most a quarter, so it is never returned.
+// Another request can take the free slots before the part reaches the queue. If the part has several prompts and needs
+// more than a quarter of the slots, the queue can then reject it with queue.ErrShrink. Its replacement has one prompt
+// or needs at most a quarter of the slots, so it waits instead.
 func (l *list) nextSize(othersRun bool) (prompts int64, canShrink bool) {
 	capacity := l.capacity()
 	slots, quarter := capacity.Free, capacity.Most/4

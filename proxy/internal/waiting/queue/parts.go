@@ -52,7 +52,8 @@ func (all *nextParts) comeBefore(t *Ticket, now time.Time) bool {
 	return slices.ContainsFunc(*all, func(p nextPart) bool { return p.client.priority > t.Priority && now.Before(p.until) })
 }
 
-// shrink returns a waiting part to its prompt list, and keeps the free slots for the part that replaces it.
+// shrink ends a part's wait with ErrShrink. For up to nextPartTime, waiting requests with a lower priority cannot take
+// the free slots, so that the smaller replacement can use them.
 func (q *queue) shrink(t *Ticket) {
 	q.nextParts.expect(t)
 	t.refusal = ErrShrink

@@ -164,7 +164,7 @@ func (q *queue) place(t *Ticket) {
 }
 
 // placeOn starts a request on server s if it fits there or s is nil. Otherwise it moves the request to one of that
-// server's lines, unless the request can shrink and fits on no server.
+// server's lines, or ends its wait with ErrShrink if it can shrink and fits on no server.
 func (q *queue) placeOn(t *Ticket, s *server) {
 	v := q.slots.vacancy(t.Priority)
 	if s == nil || v.fits(s, t) {

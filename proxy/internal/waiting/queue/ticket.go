@@ -30,8 +30,9 @@ type Request struct {
 	// Users ask for such overflow by configuring a short queue. A full queue therefore does not push the request into a
 	// server that is busy with prompts, where all other clients would wait behind it.
 	Overflows bool
-	// CanShrink is true for a part of a prompt list that was sized to fill the free slots. If other requests have taken
-	// some of them, the part gets ErrShrink, because the remaining slots would stay idle while it waited.
+	// CanShrink is true for a large part of a prompt list that can be replaced with a smaller one. If some slots are
+	// free but the part fits on no server, Wait returns ErrShrink, because those slots would stay idle while the part
+	// waited.
 	CanShrink bool
 	// MinTimeout is a lower bound for the queue's timeout for this request.
 	MinTimeout time.Duration
