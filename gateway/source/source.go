@@ -57,7 +57,8 @@ type Options struct {
 	// no version if its configuration could not be built.
 	OnResult func(*translate.Result, map[types.NamespacedName]string)
 	// OnPublish is optional. It is called after each translation with the input objects, the result and the xDS
-	// resources that the proxy Pods receive.
+	// resources that the proxy Pods receive. It is called before OnResult, because OnResult triggers status updates
+	// that read the data from OnPublish.
 	OnPublish func(*translate.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources)
 }
 
@@ -269,10 +270,10 @@ func (s *Source) build(ctx context.Context) error {
 	s.issuers.SetDesired(s.wantedIssuers(r, result, clusterRanges), keySetIDs)
 	versions := s.publish(ctx, result.Snapshots)
 	s.reportLimits(ctx, result)
-	s.options.OnResult(result, versions)
 	if s.options.OnPublish != nil {
 		s.options.OnPublish(r, result, maps.Clone(s.published))
 	}
+	s.options.OnResult(result, versions)
 	return nil
 }
 

@@ -28,6 +28,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
@@ -406,5 +407,28 @@ func TestChangesWithoutEffectAreNotTranslated(t *testing.T) {
 	}
 	if now := f.httpRoutes.byUID[r.UID]; before == nil || now != before {
 		t.Errorf("the HTTPRoute is %p, want %p", now, before)
+	}
+}
+
+// In the other order, the status writer could read the loads of an earlier translation. After a restart, it would then
+// briefly report the known size of a model's servers as pending.
+func TestOnPublishPrecedesOnResult(t *testing.T) {
+	var published *translate.Result
+	f := newFixture(t, server, func(o *Options) {
+		o.OnPublish = func(_ *translate.Resources, result *translate.Result, _ map[types.NamespacedName]*xds.Resources) {
+			published = result
+		}
+		forward := o.OnResult
+		o.OnResult = func(result *translate.Result, versions map[types.NamespacedName]string) {
+			if result != published {
+				t.Error("OnResult received a translation before OnPublish")
+			}
+			forward(result, versions)
+		}
+	})
+	select {
+	case <-f.results:
+	case <-time.After(timeout):
+		t.Fatal("no translation")
 	}
 }
