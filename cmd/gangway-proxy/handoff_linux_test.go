@@ -121,10 +121,9 @@ func TestConversationsKeepTheirServerWhenProxyPodsAreReplaced(t *testing.T) {
 }
 
 func TestAHandoffWorksBesideRelease070(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it compiles a release; make unit-go runs it")
-	}
-	f, programs := newFleet(t), buildWithCheckout(t, "e852770")
+	gangwaytesting.Variant(t)
+	programs := buildForUpgradeTest(t, "e852770")
+	f := newFleet(t)
 	released, first := f.startPod(programs[0]), f.startPod(programs[1])
 	gangwaytesting.Eventually(t, "the Pods meet", released.hasMetric("gangway_proxy_peers 1"))
 	f.takeTurns(released)

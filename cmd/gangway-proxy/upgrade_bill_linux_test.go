@@ -19,11 +19,22 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// startBesideRelease returns a data plane of a release and one of today, which share a store and a policy.
-func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot)) (released, today *contender) {
+// buildForUpgradeTest returns the proxy of a release and that of the checkout. Compiling a release is slow, so -short skips
+// the test, and make unit-go selects it by name.
+func buildForUpgradeTest(t *testing.T, commit string) [2]string {
+	t.Helper()
+	if !strings.Contains(t.Name(), "Release0") {
+		t.Fatal("make unit-go would not run this test; add the release to its name, as in TestRelease080KeepsUsage")
+	}
 	if testing.Short() {
 		t.Skip("it compiles a release; make unit-go runs it")
 	}
+	return buildWithCheckout(t, commit)
+}
+
+// startBesideRelease returns a data plane of a release and one of today, which share a store and a policy.
+func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot)) (released, today *contender) {
+	programs := buildForUpgradeTest(t, commit)
 	engine := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answer := `{"id":"resp_1","usage":{"input_tokens":100,"output_tokens":10,"input_tokens_details":{"cache_write_tokens":7}}}`
 		if request, _ := io.ReadAll(r.Body); strings.Contains(string(request), "background") {
@@ -32,7 +43,7 @@ func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot
 		_, _ = io.WriteString(w, answer)
 	}))
 	t.Cleanup(engine.Close)
-	store, programs := redis.Start(t), buildWithCheckout(t, commit)
+	store := redis.Start(t)
 	start := func(program string) *contender {
 		return startGangway(t, program, program, engine.Listener.Addr(), func(s *ir.Snapshot) {
 			addPolicy(s)
@@ -43,6 +54,7 @@ func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot
 }
 
 func TestADataPlaneOfRelease060CountsUsersForTheirClient(t *testing.T) {
+	gangwaytesting.Variant(t)
 	released, today := startBesideRelease(t, "8633e0f", withUser)
 	released.askResponses(t, http.MethodPost, "", `{}`)
 	today.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":50}`)
@@ -55,6 +67,7 @@ func TestADataPlaneOfRelease060CountsUsersForTheirClient(t *testing.T) {
 }
 
 func TestADataPlaneOfRelease050SharesTheUsageOfToday(t *testing.T) {
+	gangwaytesting.Variant(t)
 	released, today := startBesideRelease(t, "7a36acb", withPrice(`"input":"1","cacheWrite":"2"`))
 	released.askResponses(t, http.MethodPost, "", `{}`)
 	today.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":50}`)

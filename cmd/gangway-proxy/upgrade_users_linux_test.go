@@ -31,6 +31,7 @@ func withUserHeader(s *ir.Snapshot) {
 }
 
 func TestAnUpgradeFromRelease070GivesNobodyAFreshBudget(t *testing.T) {
+	gangwaytesting.Variant(t)
 	released, today := startBesideRelease(t, "e852770", withUserHeader)
 
 	// Ada spends her budget before the upgrade, under two spellings.
@@ -89,7 +90,6 @@ func (c *contender) awaitSpent(t *testing.T, user string, tokens int64) {
 }
 
 func TestRelease080AppliesUserBudgetToAListedUserAndSharesTheSpending(t *testing.T) {
-	gangwaytesting.Variant(t)
 	released, today := startBesideRelease(t, "9de420e", func(s *ir.Snapshot) {
 		withUserHeader(s)
 		f := &s.Filters[len(s.Filters)-1]

@@ -37,7 +37,7 @@ unit-go: unit-short simulations need-prometheus ## After unit-short and simulati
 	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301
 	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=580
 	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
-	$(GOTEST) -run='HeldOutShapes|ADataPlaneOfRelease' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
+	$(GOTEST) -run='HeldOutShapes|Release0' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml
 
 manual: need-assets ## The tests of envtest that compare a page of the manual with the code
