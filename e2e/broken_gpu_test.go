@@ -197,6 +197,7 @@ func TestDRAModelLeavesAGPUThatCannotBePrepared(t *testing.T) {
 }
 
 func TestAReplicaKeepsItsGPUInAFullClusterUntilANodeIsAdded(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	m := serveFragileModel(t, "volcano", 1)
 	surge := `{"spec": {"rolloutStrategy": {"rollingUpdateConfiguration": {"maxSurge": 1}}}}`

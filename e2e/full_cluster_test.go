@@ -47,6 +47,7 @@ func waitServing(t *testing.T, ms *workloadv1alpha1.ModelServing, existing, read
 
 // The added replicas never fit. They keep neither a lost Pod nor the replacement of a group from its node.
 func TestRoleIsScaledBeyondTheCapacity(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 0)
 	ms.Spec.Template.Roles[0].Replicas = ptr.To[int32](2)

@@ -15,14 +15,12 @@ import (
 // While a role changes to Volcano, minMember of its PodGroup must not count the Pods that still have the other
 // scheduler.
 func TestSchedulerNameChangesAndIsRestored(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	for _, strategy := range []workloadv1alpha1.RolloutStrategyType{
 		workloadv1alpha1.ServingGroupRollingUpdate, workloadv1alpha1.RoleRollingUpdate,
 	} {
 		t.Run(string(strategy), func(t *testing.T) {
-			if strategy == workloadv1alpha1.RoleRollingUpdate {
-				gangwaytesting.Variant(t)
-			}
 			ms := singleRole(t, 2, 1)
 			ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: strategy}
 			ms.Spec.Template.Roles[0].Replicas = ptr.To[int32](2)

@@ -17,6 +17,7 @@ jobs:
         target:
         - unit-short
         - simulations
+        - unit-go
         - unit-race
         - unit-release
         - envtest

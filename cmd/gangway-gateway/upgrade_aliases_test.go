@@ -68,7 +68,7 @@ func TestUpgradeKeepsAliasesFallbacksAndPrivateModels(t *testing.T) {
 	manager, dataPlane := buildProgram(t, "gangway"), buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, aliasesFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachSlowRecord(t, aliasesFile, func(t *testing.T, read func(name string) []byte) {
 		var choices recordedChoices
 		noError(t, yaml.UnmarshalStrict(read(aliasesFile), &choices))
 		t.Run("saved configuration", func(t *testing.T) {

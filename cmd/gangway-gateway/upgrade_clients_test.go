@@ -69,7 +69,7 @@ func TestUpgradeKeepsKeysSignInAndUsage(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, clientsFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachSlowRecord(t, clientsFile, func(t *testing.T, read func(name string) []byte) {
 		var clients recordedClients
 		noError(t, yaml.UnmarshalStrict(read(clientsFile), &clients))
 		saved := read(clientsConfigurationFile)

@@ -56,7 +56,7 @@ func TestUpgradeKeepsLoadQueuesPairsAndResponses(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, responsesFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachSlowRecord(t, responsesFile, func(t *testing.T, read func(name string) []byte) {
 		var responses []recordedResponse
 		noError(t, yaml.UnmarshalStrict(read(responsesFile), &responses))
 		t.Run("saved configuration", func(t *testing.T) {

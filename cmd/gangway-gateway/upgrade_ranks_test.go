@@ -44,7 +44,7 @@ func TestUpgradeKeepsRanks(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, ranksFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachSlowRecord(t, ranksFile, func(t *testing.T, read func(name string) []byte) {
 		var ranks recordedRanks
 		noError(t, yaml.UnmarshalStrict(read(ranksFile), &ranks))
 		t.Run("saved configuration", func(t *testing.T) {

@@ -43,7 +43,7 @@ func TestUpgradeKeepsMeasuredSizes(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, sizesFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachSlowRecord(t, sizesFile, func(t *testing.T, read func(name string) []byte) {
 		var sizes recordedSizes
 		noError(t, yaml.UnmarshalStrict(read(sizesFile), &sizes))
 		api := startUpgradeAPIServer(t)

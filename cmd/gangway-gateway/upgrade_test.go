@@ -30,7 +30,7 @@ var (
 
 // No data plane connects, so the Gateway stays Programmed only if the recorded Lease is understood.
 func TestUpgradeKeepsTheGateway(t *testing.T) {
-	gangwaytesting.ForEachRelease(t, "gateway.yaml", func(t *testing.T, recorded []byte) {
+	gangwaytesting.ForEachSlowRecord(t, "gateway.yaml", func(t *testing.T, read func(name string) []byte) {
 		// The control plane would also handle the Gateways of other tests.
 		api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{})
 		if err != nil {
@@ -38,7 +38,7 @@ func TestUpgradeKeepsTheGateway(t *testing.T) {
 		}
 		t.Cleanup(func() { _ = api.Stop() })
 		createListenerSecret(t, api)
-		objects := gangwaytesting.RecordedObjects(t, recorded)
+		objects := gangwaytesting.RecordedObjects(t, read("gateway.yaml"))
 		for _, o := range objects {
 			api.Store(t, o)
 		}

@@ -23,7 +23,7 @@ func TestUpgradeKeepsSessionsCountersAndSleep(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, "traffic.yaml", func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachSlowRecord(t, "traffic.yaml", func(t *testing.T, read func(name string) []byte) {
 		var traffic recordedTraffic
 		noError(t, yaml.UnmarshalStrict(read("traffic.yaml"), &traffic))
 		t.Run("saved configuration", func(t *testing.T) {

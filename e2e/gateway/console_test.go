@@ -135,6 +135,7 @@ func TestConsole(t *testing.T) {
 }
 
 func TestConsoleSaysWhatWhySays(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	closed := newEcho(t, 0)
 	ns := closed.Namespace

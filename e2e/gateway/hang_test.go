@@ -60,6 +60,7 @@ func TestAnEngineThatHangsIsReplacedWithItsWorker(t *testing.T) {
 
 // The policy comes after the Pod has left the endpoints, so the data planes have never seen its engine work.
 func TestTheOnlyEngineIsReplacedAlthoughItFailsItsProbe(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	e := withWorker(time.Second)
 	e.role.EntryTemplate.Spec.Containers[0].ReadinessProbe.HTTPGet.Path = "/health_generate"

@@ -26,6 +26,7 @@ spec:
     - {group: workload.serving.volcano.sh, kind: ModelServing, name: next, weight: 1}`
 
 func TestMistakesWithWeightAndFallbackAreExplainedAndHarmless(t *testing.T) {
+	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()
 	g := makeGateway(namespace(t, nil), listener(func(l *gatewayv1.Listener) {

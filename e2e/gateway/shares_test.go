@@ -102,6 +102,7 @@ func (h sharedHost) awaitShare(t *testing.T, model string, percent int) []string
 
 // The requests are no streams, because nothing can save a stream whose server crashes after the first token.
 func TestASharedAliasOutlastsTheTroublesOfItsCanary(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	h := newSharedHost(t)
 	next := h.standIn(t, "next", halfOfChat+", drainSeconds: 2")
@@ -121,15 +122,12 @@ func TestASharedAliasOutlastsTheTroublesOfItsCanary(t *testing.T) {
 
 	t.Run("its process crashes", func(t *testing.T) { outlasts(t, func() { next.tellServer(t, "/crash") }) })
 	t.Run("it is in a rollout", func(t *testing.T) {
-		gangwaytesting.Variant(t)
 		outlasts(t, func() { next.edit(t, func() { next.server().Image += ".1" }) })
 	})
 	t.Run("its engine dies", func(t *testing.T) {
-		gangwaytesting.Variant(t)
 		outlasts(t, func() { next.tellServer(t, "/engine/kill") })
 	})
 	t.Run("it sleeps", func(t *testing.T) {
-		gangwaytesting.Variant(t)
 		// The start takes longer than a request would wait for it.
 		next.patchRef(t, "scaleToZero: {idleSeconds: 5, holdSeconds: 1}")
 		next.awaitSleep(t)

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // twoNodeGang needs the GPUs of two other models.
@@ -20,6 +21,7 @@ var twoNodeGang = shape{strings.ReplaceAll(withAWorker, "GPUS", fmt.Sprint(gpusP
 
 // The test is not parallel, because other tests on two cores can delay the proxy Pods' reports by more than the idle time.
 func TestSmallModelsDoNotStarveALargeOne(t *testing.T) {
+	gangwaytesting.Variant(t)
 	// Each small model is idle for less than half of the period, so they are never idle at the same time. A pause must
 	// reach the proxy Pods and be confirmed within that idle time, which takes several seconds on a busy machine.
 	const period, scaleToZero = 24 * time.Second, "{idleSeconds: 86400, yieldSeconds: 13, holdSeconds: 240}"

@@ -46,6 +46,7 @@ func installManagerOf(t *testing.T, commit string) (upgrade func()) {
 
 // It replaces the manager, so it runs alone.
 func TestKeepServingInAnUpgradeOfTheManager(t *testing.T) {
+	gangwaytesting.Variant(t)
 	m := newModel(t, llamaCpp(t))
 	m.Spec.GatewayRef.DrainSeconds = nil // The release does not know it.
 	upgrade := installManagerOf(t, firstRelease)

@@ -19,6 +19,7 @@ import (
 
 // Two models fit, and a busy model asks for three replicas. Its further replicas would take whatever the idle model frees.
 func TestTurnsBesidePendingReplicas(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	forTwo := *resource.NewQuantity(2*gpusPerNode, resource.DecimalSI)
 	takeTurns := func(t *testing.T, p *pool, ofBusy shape, patch string) {
@@ -53,7 +54,6 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 		takeTurns(t, p, volcanoPod, "metadata: {annotations: {"+names.AnnotationQueue+": "+p.namespace+"}}")
 	})
 	t.Run("under a quota", func(t *testing.T) {
-		gangwaytesting.Variant(t)
 		t.Parallel()
 		p := withFreeGPUs(t)
 		create(t, &corev1.ResourceQuota{
@@ -63,7 +63,6 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 		takeTurns(t, p, kubernetesVLLM, "{}")
 	})
 	t.Run("on full nodes", func(t *testing.T) {
-		gangwaytesting.Variant(t)
 		t.Parallel()
 		takeTurns(t, newPool(t, 2), volcanoGang, "{}")
 	})

@@ -6,8 +6,10 @@ ENVTEST = $(call packages,envtest)
 # With PART=main, a phase runs only its tests in hack/main-scenarios.txt, and with PART=rest the others.
 part_of = $$(hack/part.sh $@ '$(PART)' '$(2)' $(1))
 
+# Expands to its first argument if the variants run, and otherwise to its second.
+with_variants = $(if $(filter skip,$(GANGWAY_VARIANTS)),$(2),$(1))
 # With all variants, the tests of one package take several times as long.
-TEST_TIMEOUT := $(if $(filter skip,$(GANGWAY_VARIANTS)),30m,180m)
+TEST_TIMEOUT := $(call with_variants,180m,30m)
 # The linter includes go vet. With GOGC, compilers and API servers use more memory and less CPU.
 # Continuous integration is an independent run, so it takes no result from Go's test cache.
 GOTEST := GOGC=400 go test -p 2 -vet=off -timeout=$(TEST_TIMEOUT) $(if $(CI),-count=1) $(TESTFLAGS)
@@ -32,10 +34,10 @@ unit-short: need-assets need-redis need-python ## Test all packages that need no
 	$(GOTEST) -p 4 -short -skip=$(PLANNER_SIMULATION) ./proxy $$(hack/test-packages.sh unit | grep -vx $(addprefix -e ,$(SIMULATION_PACKAGES)))
 	cd hack/programs && $(GOTEST) .
 
-# Each simulation begins after the last seed that it has in the simulations phase.
+# Each simulation begins after the last seed that it has in the simulations phase. Most further seeds are variants.
 unit-go: unit-short simulations need-prometheus ## After unit-short and simulations: their slow tests, further seeds, and the alerts
-	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301
-	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=580
+	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301 -seeds=$(call with_variants,3000,700)
+	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=$(call with_variants,580,80)
 	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
 	$(GOTEST) -run='HeldOutShapes|Release0' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml
