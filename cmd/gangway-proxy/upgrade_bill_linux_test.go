@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -19,12 +20,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// buildForUpgradeTest returns the proxy of a release and that of the checkout. Compiling a release is slow, so -short skips
-// the test, and make unit-go selects it by name.
+// buildForUpgradeTest builds the proxy from a release and from the checkout, and returns both paths. Compiling a release
+// is slow, so the test is skipped with -short, and make unit-go selects it by name.
 func buildForUpgradeTest(t *testing.T, commit string) [2]string {
 	t.Helper()
-	if !strings.Contains(t.Name(), "Release0") {
-		t.Fatal("make unit-go would not run this test; add the release to its name, as in TestRelease080KeepsUsage")
+	if !regexp.MustCompile(`^[^/]*Release[0-9]`).MatchString(t.Name()) {
+		t.Fatal(`make unit-go would not run this test; its name must contain "Release" and a version, as in TestRelease080KeepsUsage`)
 	}
 	if testing.Short() {
 		t.Skip("it compiles a release; make unit-go runs it")
@@ -32,7 +33,7 @@ func buildForUpgradeTest(t *testing.T, commit string) [2]string {
 	return buildWithCheckout(t, commit)
 }
 
-// startBesideRelease returns a data plane of a release and one of today, which share a store and a policy.
+// startBesideRelease starts a released proxy and the current proxy, which share a Redis server and a policy.
 func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot)) (released, today *contender) {
 	programs := buildForUpgradeTest(t, commit)
 	engine := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

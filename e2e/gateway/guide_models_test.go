@@ -71,7 +71,6 @@ func followProduction(t *testing.T, g *guide) {
 
 // Clients stream from the name chat during the rollouts and the canary. The limits of TestTheGuide would refuse so many requests.
 func TestModelsOfTheGuideChangeUnderLoad(t *testing.T) {
-	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()
 	steady := "--env=" + steadyTokens.Name + "=" + steadyTokens.Value
@@ -114,6 +113,7 @@ func TestModelsOfTheGuideChangeUnderLoad(t *testing.T) {
 
 // followMove runs without streams, because the recipe says that requests fail for a moment.
 func followMove(t *testing.T, g *guide) {
+	gangwaytesting.Variant(t)
 	g.open(t, "recipes/move-model.md")
 	g.replace(t, "kubectl create namespace research\n", "")
 	g.replace(t, "research", namespace(t, nil))

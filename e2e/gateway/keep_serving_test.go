@@ -73,7 +73,6 @@ func TestKeepServingInAScaleDown(t *testing.T) {
 
 // As behind other Gateways, the streams outlast the preStop sleep. The entry completes them after SIGTERM, but only while its worker runs.
 func TestKeepServingWhileWorkersWaitForTheirEntry(t *testing.T) {
-	gangwaytesting.Variant(t)
 	t.Parallel()
 	m := newModel(t, withWorker(4*time.Second, "--shutdown-timeout=20"))
 	m.Spec.GatewayRef.DrainSeconds, m.Spec.GatewayRef.MaxDrainSeconds = new(int32(1)), new(int32(0))

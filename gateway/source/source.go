@@ -57,8 +57,8 @@ type Options struct {
 	// no version if its configuration could not be built.
 	OnResult func(*translate.Result, map[types.NamespacedName]string)
 	// OnPublish is optional. It is called after each translation with the input objects, the result and the xDS
-	// resources that the proxy Pods receive. It is called before OnResult, because OnResult triggers status updates
-	// that read the data from OnPublish.
+	// resources that the proxy Pods receive. It is called before OnResult, because the status updates that OnResult
+	// triggers read the model loads that OnPublish updates.
 	OnPublish func(*translate.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources)
 }
 

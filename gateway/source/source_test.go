@@ -410,8 +410,8 @@ func TestChangesWithoutEffectAreNotTranslated(t *testing.T) {
 	}
 }
 
-// In the other order, the status writer could read the loads of an earlier translation. After a restart, it would then
-// briefly report the known size of a model's servers as pending.
+// If OnResult ran first, the status writer could read the model loads before they were updated. After a restart, it would
+// briefly set a BackendLBPolicy's Slots condition to Pending.
 func TestOnPublishPrecedesOnResult(t *testing.T) {
 	var published *translate.Result
 	f := newFixture(t, server, func(o *Options) {

@@ -34,12 +34,12 @@ unit-short: need-assets need-redis need-python ## Test all packages that need no
 	$(GOTEST) -p 4 -short -skip=$(PLANNER_SIMULATION) ./proxy $$(hack/test-packages.sh unit | grep -vx $(addprefix -e ,$(SIMULATION_PACKAGES)))
 	cd hack/programs && $(GOTEST) .
 
-# Each simulation begins after the last seed that it has in the simulations phase. Most further seeds are variants.
+# Each simulation continues after its last seed in the simulations phase. Without variants, the first two run fewer seeds.
 unit-go: unit-short simulations need-prometheus ## After unit-short and simulations: their slow tests, further seeds, and the alerts
 	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301 -seeds=$(call with_variants,3000,700)
 	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=$(call with_variants,580,80)
 	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
-	$(GOTEST) -run='HeldOutShapes|Release0' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
+	$(GOTEST) -run='HeldOutShapes|Release[0-9]' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml
 
 manual: need-assets ## The tests of envtest that compare a page of the manual with the code

@@ -83,7 +83,7 @@ var tests = []phase{
 	{name: "e2e", suite: quickSuite, rest: fullSuite, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "envtest", suite: quickSuite, rest: fullSuite, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
 	// In the background, the simulations would get so little CPU time beside the chains that they would time out.
-	{name: "unit-go", suite: fullSuite, after: []string{"e2e"}, needs: []string{"unit-short", "simulations"}, programs: []string{"npm", "prometheus"}},
+	{name: "unit-go", suite: fullSuite, after: []string{"e2e"}, needs: []string{"unit-short", "simulations"}, programs: []string{"git", "npm", "prometheus"}},
 	{name: "unit-hack", suite: fullSuite, after: []string{"unit-go"}, needs: []string{"compatibility"}, programs: []string{"git"}},
 
 	{name: "unit-release", suite: allSuite, after: []string{"unit-hack"}, background: true, programs: []string{"git"}},

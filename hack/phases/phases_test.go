@@ -128,7 +128,8 @@ func TestTheNightlyWorkflowHasWhatContinuousIntegrationLeavesOut(t *testing.T) {
 	workflow, err := os.ReadFile("../../.github/workflows/nightly.yaml")
 	must(t, err)
 	for _, p := range continuousIntegration(t) {
-		isLeftOut := p.omitted != "" || p.part != "" || p.suite == quickSuite // The phases of make test have variants.
+		hasVariants := p.suite == quickSuite || p.name == "unit-go"
+		isLeftOut := p.omitted != "" || p.part != "" || hasVariants
 		if isLeftOut && p.name != "race-build" && !strings.Contains(string(workflow), "- "+p.name+"\n") {
 			t.Errorf("add %s to the targets of nightly.yaml", p.name)
 		}

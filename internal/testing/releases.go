@@ -31,8 +31,8 @@ func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(
 	}
 }
 
-// ForEachSlowRecord is like ForEachRecord, for tests that start an API server for each release. The release that
-// introduced the file and the last release always run. The releases between them are variants.
+// ForEachSlowRecord is like ForEachRecord, for tests that take minutes over all releases. The release that introduced
+// the file and the last release always run. The releases between them are variants.
 func ForEachSlowRecord(t *testing.T, name string, test func(t *testing.T, read func(name string) []byte)) {
 	t.Helper()
 	dirs := recordsWith(t, name)
