@@ -6,8 +6,8 @@ program=$1
 shift
 command -v "$program" >/dev/null && exit 0
 if [[ $EUID -eq 0 ]] && command -v apt-get >/dev/null; then
-  # Phases of make test run at the same time, and a second apt-get would fail.
-  exec 9<"$0"
+  # Phases of make test run at the same time, possibly in several clones, and a second apt-get would fail.
+  exec 9</etc/apt
   flock 9
   echo "installing $* (for $program)"
   # Debian starts the services of the packages that it installs, unless this program forbids it.
