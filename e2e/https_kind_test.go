@@ -64,36 +64,30 @@ func TestTheProductionSampleGetsAndRenewsItsCertificate(t *testing.T) {
 		}
 		return nil
 	})
-	redirect, err := askCoder(t.Context(), plain, "http://"+chat, "sk-alice", http.StatusMovedPermanently)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if redirect.location != "https://"+chat {
-		t.Errorf("plain HTTP leads to %s, want https://%s", redirect.location, chat)
-	}
 
-	serial = renewCertificate(t, ns, secure, "https://"+chat, serial)
+	serial = renewCertificate(t, ns, plain, secure, chat, serial)
 	// Once in a hundred times, Pebble renews without a new challenge.
 	for renewals := 1; strings.Count(kubectl(t, "-n", ns, "logs", "pod/pebble"), "set VALID by completed challenge") < 2; renewals++ {
 		if renewals == 4 {
 			t.Fatal("no renewal has had a challenge")
 		}
-		serial = renewCertificate(t, ns, secure, "https://"+chat, serial)
+		serial = renewCertificate(t, ns, plain, secure, chat, serial)
 	}
 }
 
 // renewCertificate waits until the Gateway has another certificate than the one with a serial number, and returns that of the
-// new one. Meanwhile, each request must get an answer with a key, and none without.
-func renewCertificate(t *testing.T, ns string, c *http.Client, chat, old string) (serial string) {
+// new one. Meanwhile, each request must get an answer with a key, and none without, and plain HTTP must redirect to HTTPS.
+func renewCertificate(t *testing.T, ns string, plain, secure *http.Client, chat, old string) (serial string) {
 	t.Helper()
 	// This is what `cmctl renew` does, and cert-manager itself after two thirds of the validity.
 	kubectl(t, "-n", ns, "wait", "certificate/llm-tls", "--for=condition=Ready", "--timeout="+timeout.String())
 	kubectl(t, "-n", ns, "patch", "certificate/llm-tls", "--subresource=status", "--type=json", "-p",
 		`[{"op": "add", "path": "/status/conditions/-", "value": {"type": "Issuing", "status": "True", "reason": "ManuallyTriggered"}}]`)
 	gangwaytesting.EventuallyWithin(t, timeout, "the Gateway has a new certificate", func(context.Context) error {
-		answer, err := askCoder(t.Context(), c, chat, "sk-batch", http.StatusOK)
-		_, withoutKey := askCoder(t.Context(), c, chat, "", http.StatusUnauthorized)
-		if err := errors.Join(err, withoutKey); err != nil {
+		answer, err := askCoder(t.Context(), secure, "https://"+chat, "sk-batch", http.StatusOK)
+		_, withoutKey := askCoder(t.Context(), secure, "https://"+chat, "", http.StatusUnauthorized)
+		redirect, overHTTP := askCoder(t.Context(), plain, "http://"+chat, "sk-batch", http.StatusMovedPermanently)
+		if err := errors.Join(err, withoutKey, overHTTP, gangwaytesting.Equal("https://"+chat, redirect.location)); err != nil {
 			t.Fatalf("during the renewal: %v", err)
 		}
 		serial = answer.serial

@@ -30,5 +30,6 @@ kind: HTTPRoute
 metadata: {name: redirect-to-https}
 spec:
   parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [llm.example.com] # Without the host, cert-manager's route would hide the redirect during each challenge.
   rules:
   - filters: [{type: RequestRedirect, requestRedirect: {scheme: https, statusCode: 301}}]
