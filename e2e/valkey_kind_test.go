@@ -63,6 +63,11 @@ func TestUsageOutlastsTheStoresPodAndAnUpgrade(t *testing.T) {
 	if err := upgrade(t.Context(), "podAnnotations.upgraded=again"); err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() {
+		if err := upgrade(context.Background(), "podAnnotations.upgraded=null"); err != nil {
+			t.Error(err)
+		}
+	})
 	if secretValue(t, gangwayNamespace, builtInStore, "password") != administrator || storePodUID(t) == pod {
 		t.Error("the upgrade must replace the Pod of the store, and keep the administrator's password")
 	}
@@ -103,7 +108,7 @@ func installStore(t *testing.T) {
 	}})
 	t.Cleanup(func() {
 		ctx := context.Background()
-		upgradeErr := upgrade(ctx, "gateway.store.enabled=false", "podAnnotations.upgraded=null")
+		upgradeErr := upgrade(ctx, "gateway.store.enabled=false")
 		// It is an error if the claim has gone with the store.
 		_, deleteErr := runKubectl(ctx, "-n", gangwayNamespace, "delete", "pvc/"+builtInStore, "pv/"+class, "secret/"+builtInStore,
 			"--timeout="+timeout.String())

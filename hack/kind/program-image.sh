@@ -21,5 +21,7 @@ for file in "$@"; do
 done
 # A position-independent program, such as conda-forge's traefik, needs the loader although ldd calls it static.
 ldd /bin/sh | grep -o '/[^ ]*/ld-[^ ]*' | sort -u | xargs cp -L --parents -t "$root"
+# Without its cache, the loader misses libraries outside the default folders, such as those of a compiler in /usr/local.
+[[ ! -e /etc/ld.so.cache ]] || cp --parents /etc/ld.so.cache "$root"
 tar -C "$root" --owner=0 --group=0 -c . |
   docker import --change "ENTRYPOINT [\"/usr/local/bin/$(basename "$1")\"]" - "$image" >/dev/null
