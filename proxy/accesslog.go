@@ -30,9 +30,11 @@ const (
 )
 
 // NewAccessLog returns an AccessLog that writes to w in the background until it is closed.
-func NewAccessLog(w io.Writer) *AccessLog {
+func NewAccessLog(w io.Writer) *AccessLog { return newAccessLog(w, writeInterval) }
+
+func newAccessLog(w io.Writer, interval time.Duration) *AccessLog {
 	l := &AccessLog{stop: make(chan struct{}), stopped: make(chan struct{})}
-	go l.run(w)
+	go l.run(w, interval)
 	return l
 }
 
@@ -53,9 +55,9 @@ func (l *AccessLog) add(r *accesslog.Record) bool {
 	return true
 }
 
-func (l *AccessLog) run(w io.Writer) {
+func (l *AccessLog) run(w io.Writer, interval time.Duration) {
 	defer close(l.stopped)
-	ticker := time.NewTicker(writeInterval)
+	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
 	var batch bytes.Buffer
 	for stopped := false; !stopped; {

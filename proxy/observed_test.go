@@ -26,7 +26,8 @@ type observed struct {
 func newObserved(t *testing.T, s *ir.Snapshot, options ...func(*Options)) *observed {
 	t.Helper()
 	b := &observed{records: make(chan accesslog.Record, 1000)}
-	log := NewAccessLog(b)
+	// Tests wait for the log line of almost every request, so the default interval would add minutes to their run.
+	log := newAccessLog(b, 10*time.Millisecond)
 	t.Cleanup(log.Close)
 	b.bed = newBed(t, s, append(options, func(o *Options) { o.AccessLog = log })...)
 	return b
