@@ -87,7 +87,8 @@ func TestConsoleFollowsALog(t *testing.T) {
 func TestConsoleDescribesModelsThatWait(t *testing.T) {
 	gangwaytesting.Variant(t)
 	requiresGangway(t)
-	t.Parallel()
+	// The test is not parallel because other tests add nodes. For each new node count, the scheduler records another
+	// Event with almost the same text.
 	ns := namespace(t, nil)
 	tooMany := corev1.ResourceRequirements{Limits: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("64")}}
 	v := vllmService(t, ns, "single", nil).Object.(*aiinfrav1alpha1.VLLMService)
