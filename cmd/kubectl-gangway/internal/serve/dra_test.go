@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
@@ -57,6 +58,14 @@ func (w *world) addForTest(obj client.Object) {
 // addDRANode adds a slice and its node, which has no GPU labels and no allocatable GPUs.
 func (w *world) addDRANode(slice *resourcev1.ResourceSlice) *corev1.Node {
 	w.Helper()
+	// Kubernetes 1.34 requires shared counters in the same slice as their devices, and later versions require a separate slice.
+	if len(slice.Spec.SharedCounters) > 0 && apierrors.IsInvalid(server.Client.Create(w.Context(), slice.DeepCopy(), client.DryRunAll)) {
+		slice.Spec.Pool.ResourceSliceCount++
+		counters := slice.DeepCopy()
+		counters.Name += "-counters"
+		counters.Spec.Devices, slice.Spec.SharedCounters = nil, nil
+		w.addForTest(counters)
+	}
 	w.addForTest(slice)
 	return w.addNode(*slice.Spec.NodeName, "example.com/unused", 0, corev1.LabelHostname+"="+*slice.Spec.NodeName)
 }
