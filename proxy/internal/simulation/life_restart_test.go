@@ -125,17 +125,19 @@ func (ck *checker) mayExpectBurst(r *request, server *engine) bool {
 	if r.paired > 0 { // A prefill server has no slots to overfill.
 		return false
 	}
+	// The Pod chooses a server when it forwards the request, which is later than r.sent if the audit log delays the request.
+	chosenAt := r.promptArrived
 	open, justSent := 0, 0
 	for other := range ck.requests {
-		if other == r || other.promptAt != server || other.promptArrived > r.sent || other.closed < r.sent {
+		if other == r || other.promptAt != server || other.promptArrived > chosenAt || other.closed < chosenAt {
 			continue
 		}
 		open += other.sequences()
-		if other.pod == r.pod && r.sent-other.promptArrived < peerNoticeDelay {
+		if other.pod == r.pod && chosenAt-other.promptArrived < peerNoticeDelay {
 			justSent += other.sequences()
 		}
 	}
-	return justSent > 0 && open+ck.peersAt[r.sent]*justSent >= server.Slots
+	return justSent > 0 && open+ck.peersAt[chosenAt]*justSent >= server.Slots
 }
 
 func (ck *checker) mayLeave(r *request, server *engine) bool {
