@@ -76,6 +76,7 @@ var (
 	leavesBusyServer         = invariantexceptions.New("conversation: its server had no free slot, or was computing another prompt")
 	leavesSmallShare         = invariantexceptions.New("conversation: its proxy Pod had used its share of the server's slots")
 	leavesExpectedBurst      = invariantexceptions.New("conversation: its server would be full if each peer had just sent it as much as its proxy Pod")
+	leavesReservedServer     = invariantexceptions.New("conversation: slots of its server were reserved for later parts of an isolated list")
 	billOfPartialResponse    = invariantexceptions.New("bill: an incomplete or background response is estimated")
 	billOfListCache          = invariantexceptions.New("bill: the cached tokens of a list are estimated")
 	billOfPairCache          = invariantexceptions.New("bill: the cached tokens of a pair are those of prefill")

@@ -7,6 +7,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
 // This file simulates a rolling restart of the Gateway. The proxy Pods are replaced one at a time, with a surge of one.
@@ -140,10 +142,23 @@ func (ck *checker) mayExpectBurst(r *request, server *engine) bool {
 	return justSent > 0 && open+ck.peersAt[chosenAt]*justSent >= server.Slots
 }
 
+// mayBeReservedForList reports whether a request's proxy Pod had reserved slots on the server for later parts of a
+// prompt list. Those parts wait in the Pod until the quarantine's isolation of the list ends.
+func (ck *checker) mayBeReservedForList(r *request, server *engine) bool {
+	for list := range ck.requests {
+		isIsolated := list.spread > 0 && list.spread <= r.sent && r.sent <= list.spread+requestquarantine.IsolationTime
+		if isIsolated && list.pod == r.pod && slices.ContainsFunc(list.jobs, func(j *job) bool { return j.engine == server && j.arrived >= r.sent }) {
+			return true
+		}
+	}
+	return false
+}
+
 func (ck *checker) mayLeave(r *request, server *engine) bool {
 	return leavesBusyServer.Applies(ck.wasBusyFor(r, server)) ||
 		leavesSmallShare.Applies(ck.mayLackShare(r, server)) ||
-		leavesExpectedBurst.Applies(ck.mayExpectBurst(r, server))
+		leavesExpectedBurst.Applies(ck.mayExpectBurst(r, server)) ||
+		leavesReservedServer.Applies(ck.mayBeReservedForList(r, server))
 }
 
 // conversationsKeepTheirServer checks that conversations stay on their server while the Gateway restarts. A

@@ -79,6 +79,10 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"a queue's short timeout broke a list that could no longer fail over", 19, "a model without servers", "queue,completions,lists,streams,cache-isolation,shared-alias,own-fallback"},
 		{"a check blamed a flood for the turns of other bystanders at a small canary", 531, "a flood", "queue,lists,prefill-decode,two-data-planes,shared-alias"},
 		{"a check did not know of the guess at the peers' bursts", 41000025, "a restart of the Gateway", "responses,messages,side-effects,limits,cache-isolation,shared-alias"},
+		{
+			"a check did not know of slots that are reserved for a list", 1000006, "a restart of the Gateway",
+			"queue,priorities,responses,messages,lists,fallback,two-data-planes,users,output-cap,own-fallback,free-models",
+		},
 		{"a check missed the burst after the audit log had delayed requests", 1000010, "a restart of the Gateway", "background,audit-log,request-parameters,shared-alias"},
 		{"long prompts lined up for one server, and later prompts overtook them on another", 41000076, "a job with long prompts", "queue"},
 		{"a second fallback served a request whose audit record had no prompt", 47, "a model that fails each request", "scale-to-zero,audit-log,shared-alias,own-fallback"},
