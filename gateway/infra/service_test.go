@@ -61,20 +61,20 @@ func (f *fixture) settledService(g *gatewayv1.Gateway) *corev1.Service {
 
 func TestEveryGatewayGetsItsOwnService(t *testing.T) {
 	f := newFixture(t)
-	// Newer versions of Kubernetes accept a Service name that starts with a digit, so the name needs no prefix there.
-	beforeDigit := "gateway-"
+	// Newer versions of Kubernetes accept a Service name that starts with a digit, so the name needs no prefix or hash there.
+	beforeDigit, beforeHash := "gateway-", "-"
 	probe := &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "70b"},
 		Spec:       corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone},
 	}
 	if err := server.Client.Create(t.Context(), probe, client.DryRunAll); err == nil {
-		beforeDigit = ""
+		beforeDigit, beforeHash = "", ""
 	} else if !isInvalidName(err) {
 		t.Fatal(err)
 	}
 	long := strings.Repeat("7", names.MaxLength-1)
 	for name, prefix := range map[string]string{
-		"70b": beforeDigit + "70b-" + f.class, "gateway-70b": "gateway-70b-" + f.class,
+		"70b": beforeDigit + "70b-" + f.class + beforeHash, "gateway-70b": "gateway-70b-" + f.class,
 		"3.1": beforeDigit + "3-1-", "3-1": beforeDigit + "3-1-", "llama-3.1": "llama-3-1-",
 		long + "a": beforeDigit + "777", long + "b": beforeDigit + "777",
 	} {
