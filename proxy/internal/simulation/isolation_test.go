@@ -20,11 +20,14 @@ func (r *request) noteEngine(e *engine, now time.Duration) {
 	}
 }
 
+// isolationEnd returns when the quarantine lets a prompt list reach more than two engines.
+func (r *request) isolationEnd() time.Duration { return r.spread + requestquarantine.IsolationTime }
+
 // mayHaveIsolatedList reports whether the quarantine may be restricting a prompt list to two engines. It stays true
 // until the list's waiting parts have had time to reach their engines.
 func (d *deployment) mayHaveIsolatedList(now time.Duration) bool {
 	return len(d.engines) > 2 && slices.ContainsFunc(d.requests, func(r *request) bool {
-		return r.sequences() > 1 && len(r.engines) >= 2 && now <= r.spread+requestquarantine.IsolationTime+2*step
+		return r.sequences() > 1 && len(r.engines) >= 2 && now <= r.isolationEnd()+2*step
 	})
 }
 

@@ -7,8 +7,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 )
 
 // This file simulates a rolling restart of the Gateway. The proxy Pods are replaced one at a time, with a surge of one.
@@ -146,7 +144,7 @@ func (ck *checker) mayExpectBurst(r *request, server *engine) bool {
 // prompt list. Those parts wait in the Pod until the quarantine's isolation of the list ends.
 func (ck *checker) mayBeReservedForList(r *request, server *engine) bool {
 	for list := range ck.requests {
-		isIsolated := list.spread > 0 && list.spread <= r.sent && r.sent <= list.spread+requestquarantine.IsolationTime
+		isIsolated := list.spread > 0 && list.spread <= r.sent && r.sent <= list.isolationEnd()
 		if isIsolated && list.pod == r.pod && slices.ContainsFunc(list.jobs, func(j *job) bool { return j.engine == server && j.arrived >= r.sent }) {
 			return true
 		}
