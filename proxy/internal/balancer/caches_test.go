@@ -90,12 +90,13 @@ func TestTheCallsOfPeersTakeRoomUntilTheyEnd(t *testing.T) {
 	}{
 		"after its first token": {true, func(at Target) { at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2}) }, true},
 		"after its end":         {true, func(at Target) { at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2, Ended: true}) }, false},
-		"without that peer":     {true, func(at Target) { at.Picker.LosePeers() }, false},
+		"without that peer":     {true, func(at Target) { at.Picker.LosePeer(7) }, false},
+		"without another peer":  {true, func(at Target) { at.Picker.LosePeer(9) }, true},
 		"of Gangway 0.4.0":      {false, func(Target) {}, false},
 	} {
 		at, prompt := oneServer(nil), longPrompt(t, "first ")
 		at.Picker.shared.DescribeCache(at.Server, prefix.Engine{Tokens: 10_000})
-		at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2, Prompt: prompt, TellsEnd: tc.tellsEnd})
+		at.Picker.Hear(prefixsync.Notice{From: 7, Server: at.Server.ID, ID: 2, Prompt: prompt, TellsEnd: tc.tellsEnd})
 		tc.then(at)
 		for i := range 10 {
 			at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})

@@ -176,13 +176,12 @@ func (p *Picker) Hear(n prefixsync.Notice) {
 	case n.Response != 0:
 		r.history.AddName(n.Response, &m.caches)
 	case n.Occupies:
-		r.history.Begin(prefix.Sequence{ID: n.ID, Prompt: &prefix.Prompt{}, OfPeer: true, Began: time.Now(), Further: n.Further}, &m.caches)
+		r.history.Begin(announcedSequence(n, &prefix.Prompt{}), &m.caches)
 	case n.Prompt == nil:
 		m.load.EndPromptOfPeer(r.Load, n.ID)
 	default:
 		r.Health.NoteCallOfPeer()
-		call := prefix.Sequence{ID: n.ID, Prompt: n.Prompt, OfPeer: true, Began: time.Now(), Further: n.Further}
-		forecast := r.history.Begin(call, &m.caches)
+		forecast := r.history.Begin(announcedSequence(n, n.Prompt), &m.caches)
 		m.load.BeginPromptOfPeer(r.Load, n.ID, forecast.Uncached)
 	}
 	if n.Ended || n.Prompt != nil && !n.TellsEnd {
@@ -190,15 +189,19 @@ func (p *Picker) Hear(n prefixsync.Notice) {
 	}
 }
 
-// LosePeers marks all calls from other proxy Pods as ended on this Picker's servers, because the notices that would end
+func announcedSequence(n prefixsync.Notice, prompt *prefix.Prompt) prefix.Sequence {
+	return prefix.Sequence{ID: n.ID, Prompt: prompt, OfPeer: true, Peer: n.From, Began: time.Now(), Further: n.Further}
+}
+
+// LosePeer marks all calls from the given peer as ended on this Picker's servers, because the notices that would end
 // them may never arrive.
-func (p *Picker) LosePeers() {
+func (p *Picker) LosePeer(peer uint64) {
 	p.shared.mu.Lock()
 	defer p.shared.mu.Unlock()
 	for _, s := range p.config.Servers {
-		s.history.EndThoseOfPeers()
+		s.history.EndThoseOf(peer)
 	}
 	for _, r := range p.config.Unrouted {
-		r.history.EndThoseOfPeers()
+		r.history.EndThoseOf(peer)
 	}
 }

@@ -77,8 +77,10 @@ type Engine struct {
 type Sequence struct {
 	ID     uint64
 	Prompt *Prompt
-	// OfPeer is true if another proxy Pod sent the request.
+	// OfPeer is true if another proxy Pod sent the request. Peer is then the sender's ID, which is 0 for Pods of
+	// Gangway 0.8.0 and earlier.
 	OfPeer bool
+	Peer   uint64
 	// Began is when this proxy Pod sent the request, or learned about it from a peer.
 	Began time.Time
 	// Further is the number of additional sequences beyond the first, for a request with several prompts or
@@ -241,11 +243,11 @@ func (c *Cache) End(id uint64, refused bool) {
 	}
 }
 
-// EndThoseOfPeers ends all sequences that other proxy Pods sent. Call it when the messages about their ends may never
+// EndThoseOf ends all sequences that the given peer sent. Call it when the messages about their ends may never
 // arrive.
-func (c *Cache) EndThoseOfPeers() {
+func (c *Cache) EndThoseOf(peer uint64) {
 	for _, s := range slices.Clone(c.sequences) {
-		if s.OfPeer {
+		if s.OfPeer && s.Peer == peer {
 			c.End(s.ID, false)
 		}
 	}

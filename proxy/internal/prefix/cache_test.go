@@ -131,7 +131,7 @@ func TestTheSequencesOfPeersEndWithoutANotice(t *testing.T) {
 		t.Errorf("long after a lost notice, %d bytes are held, want %d", c.held, own.size)
 	}
 	c.Begin(Sequence{ID: 3, Prompt: c.document(), OfPeer: true}, &c.Model)
-	c.EndThoseOfPeers()
+	c.EndThoseOf(0)
 	if c.held != own.size {
 		t.Errorf("without peers, %d bytes are held, want %d", c.held, own.size)
 	}

@@ -65,8 +65,8 @@ func TestTheCallsOfLostPeersEnd(t *testing.T) {
 	c, prompt := cluster(routing.Cluster{Model: true}, nil, numbered(1)...), longPrompt(t, "first ")
 	s := &c.servers[0]
 	c.picks.DescribeCache(s.Record, prefix.Engine{Tokens: 10_000})
-	c.metrics.Hear(prefixsync.Notice{Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt, TellsEnd: true})
-	c.metrics.LosePeers()
+	c.metrics.Hear(prefixsync.Notice{From: 7, Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt, TellsEnd: true})
+	c.metrics.LosePeer(7)
 	wasCached := isCached(c, prompt)
 	for i := range 10 {
 		c.metrics.Hear(prefixsync.Notice{Cluster: "llm", Server: s.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})

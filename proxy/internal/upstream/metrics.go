@@ -107,11 +107,11 @@ func (m *Metrics) Hear(n prefixsync.Notice) {
 	}
 }
 
-// LosePeers tells every Cluster's balancer that another proxy Pod is unreachable or has dropped notices. It implements
+// LosePeer tells every Cluster's balancer that another proxy Pod is unreachable or has dropped notices. It implements
 // prefixsync.Listener.
-func (m *Metrics) LosePeers() {
+func (m *Metrics) LosePeer(peer uint64) {
 	for _, c := range *m.clusters.Load() {
-		c.picker.LosePeers()
+		c.picker.LosePeer(peer)
 	}
 }
 

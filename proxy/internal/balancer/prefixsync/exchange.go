@@ -11,6 +11,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"math/rand/v2"
 	"sync/atomic"
 	"time"
 
@@ -31,6 +32,9 @@ const (
 // Notice tells the other proxy Pods that a server has received a prompt, has processed it, or has finished its
 // response. Older releases ignore the fields that newer releases add.
 type Notice struct {
+	// From identifies the sender, and is set by the Exchange. A Pod that reconnects counts as a new sender, because it
+	// may have dropped notices while it was disconnected. From is 0 for Gangway 0.8.0 and earlier.
+	From uint64 `json:"from,omitempty"`
 	// Cluster is the name of the backend, and Server is the ID of the load.Server.
 	Cluster string `json:"cluster"`
 	Server  uint64 `json:"server"`
@@ -55,17 +59,19 @@ type Notice struct {
 	Response uint64 `json:"response,omitempty"`
 	// Dropped is true if the sender has dropped earlier notices. It is sent in a notice of its own.
 	Dropped bool `json:"dropped,omitempty"`
-	// Handoff is a message for copying the cache index to a new Pod. If it is set, all other fields are empty, and the
-	// notice is not passed to the Listener.
+	// Present confirms that the sender is still connected after another Pod has left. It is sent in a notice of its own.
+	Present bool `json:"present,omitempty"`
+	// Handoff is a message for copying the cache index to a new Pod. If it is set, all other fields except From are
+	// empty, and the notice is not passed to the Listener.
 	Handoff *handoffMessage `json:"handoff,omitempty"`
 }
 
 // Listener receives the notices from the other proxy Pods.
 type Listener interface {
 	Hear(Notice)
-	// LosePeers is called when another proxy Pod has become unreachable or has dropped notices. The calls of other Pods
-	// may then end without a Notice.
-	LosePeers()
+	// LosePeer is called when a sender has become unreachable or has dropped notices. Its calls may then end without a
+	// Notice.
+	LosePeer(from uint64)
 }
 
 // Stream is the part of peerrelay.Stream that an Exchange uses to talk to the control plane's relay.
@@ -78,10 +84,11 @@ type Stream interface {
 // plane.
 type Exchange struct {
 	listener Listener
+	roster   roster
 	outbox   chan Notice
 	peers    atomic.Int64
 	joined   atomic.Bool
-	// hasDropped is true if a notice did not fit into the outbox, and the other proxy Pods have not been told yet.
+	// hasDropped is true if Tell has dropped a notice, and the other proxy Pods have not been told yet.
 	hasDropped atomic.Bool
 
 	// handoff handles the messages that copy the cache index to a new Pod. It can be nil.
@@ -95,7 +102,10 @@ type Exchange struct {
 
 // NewExchange returns an Exchange that passes received notices to l. Call Run to connect it to the relay.
 func NewExchange(l Listener) *Exchange {
-	return &Exchange{listener: l, outbox: make(chan Notice, outboxSize), changed: make(chan struct{}, 1)}
+	return &Exchange{
+		listener: l, roster: roster{listener: l, peers: map[uint64]*time.Timer{}},
+		outbox: make(chan Notice, outboxSize), changed: make(chan struct{}, 1),
+	}
 }
 
 // Peers returns the number of other proxy Pods that are connected to the relay. The Exchange can be nil.
@@ -112,7 +122,12 @@ func (e *Exchange) Joined() bool { return e != nil && e.joined.Load() }
 // Tell sends a Notice to the other proxy Pods, if there are any. It never blocks, and drops the notice if the outbox is
 // full. The Exchange can be nil.
 func (e *Exchange) Tell(n Notice) {
-	if !e.Joined() || e.Peers() == 0 {
+	if !e.Joined() {
+		return
+	}
+	if e.Peers() == 0 {
+		// There may be peers all the same, because the relay also reports none after this Pod's inbox has overflowed.
+		e.hasDropped.Store(true)
 		return
 	}
 	select {
@@ -150,6 +165,7 @@ func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ err
 // clearOutbox drops the notices that a failed stream has not sent. Such a notice could announce a call that then ends
 // while no stream is open, so the call's end would never be announced.
 func (e *Exchange) clearOutbox() {
+	e.hasDropped.Store(false) // The next stream has a new sender ID.
 	for {
 		select {
 		case <-e.outbox:
@@ -165,27 +181,39 @@ func (e *Exchange) receive(line []byte) {
 	switch {
 	case err != nil: // A notice that this release cannot parse is treated as lost.
 	case n.Dropped:
-		e.listener.LosePeers()
+		e.roster.remove(n.From)
+	case n.Present:
+		e.roster.confirm(n.From)
 	case n.Handoff != nil:
 		e.handoff.receive(n.Handoff)
 	default:
 		e.listener.Hear(n)
+		// Add the sender after Hear, so that a concurrent removal cannot leave a call whose sender is not in the roster.
+		e.roster.add(n.From)
 	}
 }
 
 func (e *Exchange) setPeers(n int) {
-	if before := e.peers.Swap(int64(n)); before > int64(n) {
-		e.listener.LosePeers()
+	switch before := e.peers.Swap(int64(n)); {
+	case n == 0:
+		e.roster.removeAll()
+	case before == 0:
+		// If this Pod's inbox has overflowed, it may have missed the departure of another Pod.
+		e.Tell(Notice{Present: true})
+	case before > int64(n):
+		e.roster.callRoll()
+		e.Tell(Notice{Present: true})
 	}
 }
 
 func (e *Exchange) send(ctx context.Context, stream Stream) {
+	from := rand.Uint64() | 1
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case first := <-e.outbox:
-			if err := stream.Send(e.messageFrom(first)); err != nil {
+			if err := stream.Send(e.message(from, first)); err != nil {
 				return // NextDelivery returns the reason for the failure.
 			}
 		}
@@ -197,15 +225,16 @@ func (e *Exchange) send(ctx context.Context, stream Stream) {
 	}
 }
 
-// messageFrom builds a message from n and as many waiting notices as fit, with one line of JSON for each.
-func (e *Exchange) messageFrom(n Notice) []byte {
+// message builds a message from n and as many waiting notices as fit, with one line of JSON for each.
+func (e *Exchange) message(from uint64, n Notice) []byte {
 	var message bytes.Buffer
 	for lines := json.NewEncoder(&message); ; {
+		n.From = from
 		_ = lines.Encode(n) // Encoding a Notice cannot fail.
 		// Report a dropped notice only when the outbox is empty. The notices in the outbox are older, and one of them
 		// could announce the start of a call whose end was in the dropped notice.
 		if len(e.outbox) == 0 && e.hasDropped.Swap(false) {
-			_ = lines.Encode(Notice{Dropped: true})
+			_ = lines.Encode(Notice{From: from, Dropped: true})
 		}
 		if message.Len() >= fullMessage {
 			return message.Bytes()

@@ -62,7 +62,7 @@ type listener struct {
 
 func (l *listener) Hear(n Notice) { l.heard <- n }
 
-func (l *listener) LosePeers() { l.losses.Add(1) }
+func (l *listener) LosePeer(uint64) { l.losses.Add(1) }
 
 // startDataPlane connects to the replicas in turn, as a Service may.
 func startDataPlane(t *testing.T, node string, replicas ...replica) dataPlane {
@@ -91,7 +91,7 @@ func (d dataPlane) expectToReach(t *testing.T, other dataPlane, n Notice) {
 	d.Tell(n)
 	select {
 	case got := <-other.heard:
-		if got != n {
+		if n.From = got.From; got != n || got.From == 0 {
 			t.Errorf("heard %+v, want %+v", got, n)
 		}
 	case <-time.After(timeout):
@@ -152,7 +152,7 @@ func TestABacklogOfNoticesBlocksNobodyAndFitsIntoMessages(t *testing.T) {
 	for range 2 * outboxSize {
 		e.Tell(large)
 	}
-	if size := len(e.messageFrom(large)); size < fullMessage || size > peerrelay.MaxMessage {
+	if size := len(e.message(1, large)); size < fullMessage || size > peerrelay.MaxMessage {
 		t.Errorf("a message has %d bytes", size)
 	}
 }
