@@ -61,6 +61,7 @@ func (byGroup) coordination(*facts.Model) (*rolecoordination.Policy, field.Error
 func (byGroup) groupOrigin(m *Model, g *Group) version.Origin {
 	origin := version.Origin{Pinned: g.ActivePods > 0, Own: m.Revisions.Get(g.Hash), Default: m.Update}
 	origin.Queued = origin.Pinned && !g.HasPod(func(p *state.Pod) bool { return !facts.AwaitsQuota(p) })
+	origin.Empty = !origin.Pinned && origin.Own != nil && m.HasNoReplicas(origin.Own)
 	if g.Mixed {
 		origin.Outdated = hasOutdatedRole(m, g)
 	} else {

@@ -24,7 +24,10 @@ func (p *Pool) selectProtected(units []Unit) (protected []bool, isShort bool) {
 	}
 	// A group that is waiting for quota ranks like a group without Pods. Becoming protected can change its size, which recreates its Pods.
 	// If the group lost its protection while it had no Pods, it would be recreated in a loop.
-	selectUpTo(p.Partition, func(o Origin) bool { return p.HasCurrent(o) && !o.Queued })
+	//
+	// An empty group must not displace a group with Pods either. The surge is sized by the groups with Pods alone, so the displaced
+	// group would wait forever for its surge.
+	selectUpTo(p.Partition, func(o Origin) bool { return p.HasCurrent(o) && !o.Queued && !o.Empty })
 	// Units with a withdrawn revision become protected when the rollout replaces them, so the limit leaves part of the
 	// partition for them. The surge that was added for these units must not be protected instead, because it is removed
 	// afterward.

@@ -40,6 +40,8 @@ type Origin struct {
 	Pinned, Outdated bool
 	// Queued is true if all Pods of a ServingGroup are waiting for quota.
 	Queued bool
+	// Empty is true if a ServingGroup has no Pods because all of its roles are scaled to zero.
+	Empty bool
 	// Own is the revision that the unit has, or had before it lost its Pods. It is nil if the unit is new or the revision is unknown.
 	Own *state.Revision
 	// Default is the revision that the unit gets without a pause or a partition. For a group it is the update revision, and for a role
