@@ -99,6 +99,7 @@ var (
 	exceptLoadQueryPending  = invariantexceptions.New("at rest: the status counts wait for a scale-down to choose its units")
 	exceptColdStart         = invariantexceptions.New("at rest: no group serves, and the Gateway buffers requests instead of sending them to a new Pod")
 	exceptRoleSurge         = invariantexceptions.New("at rest: an autoscaler misses a group whose first role has a surge")
+	exceptOldRoleCount      = invariantexceptions.New("at rest: an autoscaler misses an outdated group that lacks a replica of its old count")
 	exceptNameNeverRouted   = invariantexceptions.New("at rest: the HTTPRoute has never had the Pod's name")
 	exceptOldNameAtZero     = invariantexceptions.New("at rest: a model without Pods keeps its old name for a hold, a pause or a partition")
 	exceptNameAwaitsWeights = invariantexceptions.New("at rest: an old name stays while the new weights download")

@@ -77,11 +77,14 @@ func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
 	}
 }
 
-// recordResubmission recomputes the replicas that must start together with a Pod when a pass updates the Pod. The Pod
+// recordResubmission lowers the numbers of replicas that must start together with a Pod when a pass updates the Pod. The Pod
 // stays in its Pod group, but the spec may require fewer replicas than when the Pod was created.
 func (sim *simulation) recordResubmission(pod *corev1.Pod) {
-	if _, wasEmpty := sim.kueue.history.required[pod.UID]; wasEmpty {
-		sim.kueue.history.required[pod.UID] = sim.requiredReplicas(sim.manager.pass, pod)
+	if required, wasEmpty := sim.kueue.history.required[pod.UID]; wasEmpty {
+		now := sim.requiredReplicas(sim.manager.pass, pod)
+		for role, n := range required {
+			required[role] = min(n, now[role])
+		}
 	}
 }
 

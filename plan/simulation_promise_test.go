@@ -283,10 +283,19 @@ func (sim *simulation) checkAtRest() {
 		first := ms.Spec.Template.Roles[0]
 		n := c.complete[g][first.Name]
 		mustCount := n > 0 && n == int(*first.Replicas) && !exceptRoleSurge.Applies(surgeOf(&ms.Status, g, first.Name) > 0)
-		if counted[g] > 1 || counted[g] == 0 && mustCount {
+		if counted[g] > 1 || counted[g] == 0 && mustCount && !exceptOldRoleCount.Applies(sim.hasOldCountAbove(replicas[g], first.Name, n)) {
 			sim.violate("an autoscaler counts group %d %d times", g, counted[g])
 		}
 	}
+}
+
+// hasOldCountAbove reports whether a group has an outdated revision in which a role has more than n replicas. Until the
+// rollout replaces such a group, it keeps that count, so n replicas do not make it complete.
+func (sim *simulation) hasOldCountAbove(replicas map[string]*roleReplicaPods, role string, n int) bool {
+	hash := sim.newest(replicas)
+	t, _ := sim.template(hash)
+	old, _ := t.Role(role)
+	return hash != hashOf(sim.modelServing().Status.UpdateRevision) && int(ptr.Deref(old.Replicas, 1)) > n
 }
 
 // surgeOf returns the number of surge replicas of a role in a group. If role is "", it returns the number of surge
