@@ -22,6 +22,10 @@ const (
 	// noticeTime is how long the proxy Pods may take to detect that a model is down. Detection requires clients to time
 	// out at each frozen server.
 	noticeTime = 35 * time.Second
+	// leastExposure is how much of noticeTime a proxy Pod must have been able to send requests to a frozen model. It
+	// covers the time in which several requests arrive, and the 10 seconds until their clients give up. It is shorter
+	// than noticeTime, so that a brief failure of the audit endpoint does not excuse any lost request.
+	leastExposure = 20 * time.Second
 	// maxProbes is how many requests each proxy Pod may lose after it has detected an outage, to find out whether the
 	// model has recovered.
 	maxProbes = 1
@@ -71,7 +75,28 @@ func (r *record) metUnnoticedOutage(attempt *request) bool {
 	if hasVanished {
 		noticed = r.troubleBegins + time.Second
 	}
-	return attempt.sent < noticed && attempt.closed >= r.troubleBegins
+	return attempt.sent < noticed && attempt.closed >= r.troubleBegins || r.auditLogHidFreeze(attempt)
+}
+
+// auditLogHidFreeze reports whether the audit log had rejected requests for so long that a request's proxy Pod could
+// not yet know about a frozen model. Only requests that reach the model reveal a freeze. The rejections need no further
+// validation here, because auditLogRejectsOnlyWithReason checks them.
+func (r *record) auditLogHidFreeze(attempt *request) bool {
+	isFrozenAndAudited := func(m *model) bool { return m.Outage.Kind == freezes && r.isAudited(m.backendName()) }
+	if !r.HasAuditLog || attempt.sent < r.noticed || !slices.ContainsFunc(r.models, isFrozenAndAudited) {
+		return false
+	}
+	exposure, previous, isRejecting := attempt.sent-r.troubleBegins, r.troubleBegins, false
+	for other := range r.requests {
+		if other.pod != attempt.pod || other.sent < r.troubleBegins || other.sent > attempt.sent {
+			continue
+		}
+		if isRejecting {
+			exposure -= other.sent - previous
+		}
+		previous, isRejecting = other.sent, !r.isServed(other) && (isRejecting || r.wasRejectedByAuditLog(other))
+	}
+	return exposure < leastExposure
 }
 
 // lostRequests returns the requests of the given ordinary clients that failed although the proxy Pods should have known
