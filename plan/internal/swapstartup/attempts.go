@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
 	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -64,12 +65,27 @@ func failedAttempts(pods []*state.Pod, since time.Time) (all []attempt) {
 		}
 		all = append(all, runs...)
 	}
-	for _, f := range deviceFailures(pods) {
-		isRepeated := f.Attempts > 1 && !f.Pod.CreationTimestamp.Time.Before(since)
-		all = append(all, attempt{began: f.Began, ended: f.Ended, cause: "its devices cannot be prepared: " + f.Exit, isRepeated: isRepeated})
+	for _, replica := range byReplica(pods) {
+		for _, f := range deviceFailures(replica) {
+			isRepeated := f.Attempts > 1 && !f.Pod.CreationTimestamp.Time.Before(since)
+			all = append(all, attempt{began: f.Began, ended: f.Ended, cause: "its devices cannot be prepared: " + f.Exit, isRepeated: isRepeated})
+		}
 	}
 	slices.SortFunc(all, func(a, b attempt) int { return cmp.Or(a.ended.Compare(b.ended), cmp.Compare(a.cause, b.cause)) })
 	return slices.DeleteFunc(all, func(a attempt) bool { return a.began.Before(since) })
+}
+
+// byReplica groups Pods by their role replica. Each Pod of a VLLMService is a replica of its own.
+func byReplica(pods []*state.Pod) map[string][]*state.Pod {
+	replicas := map[string][]*state.Pod{}
+	for _, p := range pods {
+		key := p.Name
+		if roleID := p.Labels[names.LabelRoleID]; roleID != "" {
+			key = p.Labels[names.LabelGroup] + "/" + roleID
+		}
+		replicas[key] = append(replicas[key], p)
+	}
+	return replicas
 }
 
 func failedRuns(p *state.Pod, since time.Time) (runs []attempt) {

@@ -61,8 +61,8 @@ func EngineFailures(pods []*state.Pod) (failures []EngineFailure) {
 	return failures
 }
 
-// deviceFailures returns a failure for each Pod whose DRA devices the kubelet cannot prepare. It returns none while a Pod has no
-// node, because a driver can wait for all Pods of a replica, as NVIDIA's driver does for a ComputeDomain.
+// deviceFailures returns a failure for each Pod of one replica whose DRA devices the kubelet cannot prepare. It returns none while a
+// Pod has no node, because a driver can wait for all Pods of a replica, as NVIDIA's driver does for a ComputeDomain.
 func deviceFailures(pods []*state.Pod) (failures []EngineFailure) {
 	for _, p := range pods {
 		if !podstate.HasNode(p.Pod) {
