@@ -209,7 +209,7 @@ func (m *teamMember) checkYield() {
 	})
 	excluded := next.swapState().Excluded()
 	isNeedless := m.serves() && next.fitsAvoiding(func(node string) bool { return slices.Contains(excluded, node) }, leaving)
-	lacksReplacement := m.hasReplacements() && m.placedReplicas() < m.replicas()
+	lacksReplacement := m.hasReplacements() && (m.placedReplicas() < m.replicas() || slices.ContainsFunc(m.pods(), isPending))
 	if m.serves() && len(excluded) > 0 {
 		next.checkRetry(m)
 	}
