@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -101,6 +102,30 @@ func TestRequestsThatWaitForTheOnlyServerDoNotHangEither(t *testing.T) {
 		if got, _ := io.ReadAll(r.Body); !strings.Contains(string(got), "timeout") {
 			t.Errorf("the client got %q", strings.ReplaceAll(string(got), keepAliveComment, ""))
 		}
+	}
+}
+
+func TestKeepAlivesStopInTheQueueOfAFrozenModel(t *testing.T) {
+	reached := make(chan struct{}, 2)
+	frozen := frozenAPI(func(http.ResponseWriter, *http.Request) { reached <- struct{}{} }, true)
+	b := newFrozenFleet(t, frozen, withOneServer, func(s *ir.Snapshot) { queued(s) })
+	// The first request reveals the freeze. The second does not stream, so it then occupies the only slot indefinitely.
+	b.ask(t, "alice", "", streamedChat)
+	<-reached
+	var occupant sync.WaitGroup
+	defer occupant.Wait()
+	ctx, giveUp := context.WithCancel(t.Context())
+	defer giveUp()
+	occupant.Go(func() {
+		if r, err := b.send(ctx, t, "alice", "", `{"model":"chat"}`); err == nil {
+			_ = r.Body.Close()
+		}
+	})
+	<-reached
+	time.AfterFunc(200*time.Millisecond, giveUp)
+	if r, err := b.send(ctx, t, "bob", "", streamedChat); err == nil {
+		_ = r.Body.Close()
+		t.Error("the queued request got a keep-alive")
 	}
 }
 

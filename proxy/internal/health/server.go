@@ -169,6 +169,9 @@ type Server struct {
 	failedClients []string
 	// isExamined is true while Server.examine is running.
 	isExamined bool
+	// isFrozen is true from when a watch finds that the engine's counters stand still until the next sign of work. It
+	// outlasts the watch, which ends with its calls, so that queued requests do not get keep-alives again in between.
+	isFrozen bool
 	// failedInEngine is true if requests that run the model have failed. Only a request that runs the model can then
 	// prove that the server has recovered.
 	failedInEngine bool

@@ -116,6 +116,7 @@ func (s *Server) endSilence() {
 // Silent server. The caller holds the mutex.
 func (s *Server) noteSignOfWork() {
 	s.abandoned, s.group.abandoned = 0, 0
+	s.isFrozen = false
 	s.watch.resume()
 	if s.ejectedFor == Silent || s.keptWith == Silent {
 		s.endEjection("its engine works")

@@ -181,6 +181,7 @@ func (w *watch) stall(isFrozen bool) {
 	if !isFrozen {
 		return
 	}
+	s.isFrozen = true
 	hasSubstitute := s.hasSubstitute()
 	byAge := func(a, b *Call) int { return cmp.Compare(a.number, b.number) }
 	for _, c := range slices.SortedFunc(maps.Keys(w.calls), byAge) {
@@ -190,6 +191,16 @@ func (w *watch) stall(isFrozen bool) {
 			call.end(responsewatch.ErrFrozen)
 		}
 	}
+}
+
+// IsFrozen reports whether an examination has found an engine frozen, and no other server is left that could work. It
+// requires the evidence of the engine's counters, because an engine that is merely silent may be busy with long
+// requests.
+func (g *Group) IsFrozen() bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return slices.ContainsFunc(g.config.Servers, func(s ConfiguredServer) bool { return s.isFrozen }) &&
+		g.allServersMatch(func(s *Server) bool { return s.isFrozen || s.ejectedFor != Healthy })
 }
 
 // noteNoWork ejects the server as Silent, if enough other servers are left. The caller holds the mutex.

@@ -150,6 +150,35 @@ func TestKeepAlivesReturnWithOutput(t *testing.T) {
 	})
 }
 
+func TestAModelIsFrozenOnlyIfNoServerCanWork(t *testing.T) {
+	for name, tc := range map[string]struct {
+		engine  silentEngine
+		servers int
+		want    bool
+	}{
+		"the only engine is frozen": {silentEngine{stepTime: never}, 1, true},
+		"another server is left":    {silentEngine{stepTime: never}, 2, false},
+		"a long prompt":             {silentEngine{stepTime: time.Second}, 1, false},
+		"an engine without metrics": {silentEngine{}, 1, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withModel(t, tc.servers, func(m *model) {
+				m.silence(tc.engine)
+				c := m.askKept("0")
+				time.Sleep(time.Minute)
+				c.end()
+				if got := m.IsFrozen(); got != tc.want {
+					t.Errorf("IsFrozen returns %t after the call has ended", got)
+				}
+				ask(m, "0").Worked()
+				if m.IsFrozen() {
+					t.Error("the model is still frozen after output")
+				}
+			})
+		})
+	}
+}
+
 func TestAnEngineWithOutputIsNotExamined(t *testing.T) {
 	withModel(t, 2, func(m *model) {
 		m.lineOf(m.members[0].Server).set(func(l *line) {

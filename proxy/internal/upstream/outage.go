@@ -14,6 +14,9 @@ func (c *Cluster) IsDown() bool { return c.health.IsDown() }
 // IsSurelyDown reports whether the model's outage has reached the level health.Confirmed.
 func (c *Cluster) IsSurelyDown() bool { return c.health.HasOutage(health.Confirmed) }
 
+// IsFrozen reports whether the model's engines are known to be frozen. See health.Group.IsFrozen.
+func (c *Cluster) IsFrozen() bool { return c.health.IsFrozen() }
+
 // Admit begins an attempt on the model, unless the model is down for the given client. See health.Group.Admit.
 func (c *Cluster) Admit(client string) (_ health.ModelAttempt, isAdmitted bool) {
 	return c.health.Admit(client)

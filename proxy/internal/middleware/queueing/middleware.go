@@ -210,6 +210,8 @@ func (m *Middleware) waitInQueue(req *request.Request, attempt *request.Attempt,
 	}
 	defer req.Waiting(reason)()
 	defer req.PauseTimeout()()
+	// Keep-alives would otherwise hide a frozen model from the client until the queue's timeout.
+	defer req.Client.KeepAlives.CloseWhile(attempt.Cluster.IsFrozen)()
 	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
 	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil && attempt.Cluster.Picker().IsPrefixAware() {
 		ticket.TextSize = prefix.TextSize(p)

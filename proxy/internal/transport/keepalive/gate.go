@@ -21,6 +21,8 @@ type Gate struct {
 	closers atomic.Int32
 	// progress is the time of the last call to NoteProgress. It is nil until the request is sent to a server.
 	progress atomic.Pointer[time.Time]
+	// isStuck is the condition of the current CloseWhile call, or nil.
+	isStuck atomic.Pointer[func() bool]
 }
 
 // Close pauses the keep-alives until each call to Close has been matched by a call to Open.
@@ -28,6 +30,17 @@ func (g *Gate) Close() { g.closers.Add(1) }
 
 // Open undoes one call to Close.
 func (g *Gate) Open() { g.closers.Add(-1) }
+
+// CloseWhile pauses the keep-alives whenever isStuck returns true, until done is called. It is meant for a request that
+// waits in a queue, and so has no upstream call that could close the Gate. It does nothing if g is nil.
+func (g *Gate) CloseWhile(isStuck func() bool) (done func()) {
+	if g == nil {
+		return func() {}
+	}
+	condition := new(isStuck)
+	g.isStuck.Store(condition)
+	return func() { g.isStuck.CompareAndSwap(condition, nil) }
+}
 
 // NoteProgress records that the request is being sent to a server, or that its wait is explained because the engine is
 // busy with other work. It does nothing if g is nil.
@@ -41,6 +54,9 @@ func (g *Gate) NoteProgress() {
 func (g *Gate) IsOpen(silentSince time.Time) bool {
 	if g == nil {
 		return true
+	}
+	if isStuck := g.isStuck.Load(); isStuck != nil && (*isStuck)() {
+		return false
 	}
 	progress := g.progress.Load()
 	hangs := progress != nil && min(time.Since(*progress), time.Since(silentSince)) > maxUnexplainedSilence
