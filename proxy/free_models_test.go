@@ -181,6 +181,27 @@ func TestARequestWaitsForAFreeModelWhoseFallbackIsPaid(t *testing.T) {
 	b.apply(t, withServer(countingServer))
 }
 
+func TestARequestMayReturnToThePaidModelThatAdmittedIt(t *testing.T) {
+	atFallback, mayFail := make(pause), make(pause)
+	withServer := func(big http.HandlerFunc) *ir.Snapshot {
+		s := newHost(t).fallingBack("", "").withFreeModels(onlyBIsFree).served(big, func(w http.ResponseWriter, r *http.Request) {
+			close(atFallback)
+			<-mayFail
+			failsWith(http.StatusTooManyRequests)(w, r)
+		})
+		s.Backends[0].ScaleToZero = demand.Settings{Model: "a", Idle: time.Hour, Hold: time.Millisecond, MaxHeld: 1}
+		return s
+	}
+	b := spentBed(t, withServer(nil))
+	var client sync.WaitGroup
+	defer client.Wait()
+	defer close(mayFail)
+	client.Go(func() { b.expectAnswerer(t, "big", "200 big", asBob) })
+	<-atFallback
+	b.expectAnswers(t, map[string]string{chatOf("paid"): "^200 "}, asBob)
+	b.apply(t, withServer(countingServer))
+}
+
 func TestAFullFreeModelRejectsAsIfItHadNoFallback(t *testing.T) {
 	s := newHost(t).fallingBack("", "").withFreeModels(onlyAIsFree).served(countingServer, countingServer)
 	b := spentBed(t, queued(s, func(s *balancing.Settings) { s.Queue.Timeout = time.Millisecond }))

@@ -87,6 +87,10 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"the new Pods forgot each other's calls when an old Pod stopped", 1000016, "a restart of the Gateway", "responses,messages,lists,two-data-planes,audit-log"},
 		{"a check expected a freeze to be detected while the audit log rejected all requests", 1000054, "a frozen model", "two-data-planes,audit-log,shared-alias"},
 		{"keep-alives kept clients in the queue of a frozen model", 1000051, "a frozen model", "queue,keep-alives,streams"},
+		{
+			"a budget rejected a request that returned to the model for which it was admitted", 1000047, "a frozen model",
+			"responses,lists,keep-alives,limits,fallback,scale-to-zero,streams,background,users,disabled-keys,output-cap,shared-alias,own-fallback,free-models",
+		},
 		{"long prompts lined up for one server, and later prompts overtook them on another", 41000076, "a job with long prompts", "queue"},
 		{"a second fallback served a request whose audit record had no prompt", 47, "a model that fails each request", "scale-to-zero,audit-log,shared-alias,own-fallback"},
 		{"an audit record began after an excluded model's keep-alives", 28, "a model that fails each request", "keep-alives,scale-to-zero,streams,audit-log,shared-alias"},
