@@ -127,6 +127,19 @@ func (r *request) losesItsCache(line *accesslog.Record) bool {
 	return line.Estimated || !billOfPairCache.Applies(r.deployment.PrefillDecode) && line.CachedTokens != int64(r.lastJob().sequences[0].cached)
 }
 
+// chargedAt returns when a request must count toward its budgets. That is normally when it ends for its client. But if
+// the client disconnects after prefill, the request stays in flight until the decode server has fetched the prompt, and
+// docs/billing.md lets requests in flight exceed a budget.
+func (r *record) chargedAt(attempt *request) time.Duration {
+	ended := attempt.closed
+	for _, line := range r.world.log.lines[attempt.number] {
+		if attempt.result.outcome == givenUp && line.Prefill != "" {
+			ended = max(ended, attempt.sent+time.Duration(line.Duration*float64(time.Second)))
+		}
+	}
+	return ended
+}
+
 // priceOf returns the price of the model or the provider that an access log line names.
 func (s *setup) priceOf(line *accesslog.Record) spending.Price {
 	return s.Prices[path.Base(spending.ModelOf(line.Cluster))]

@@ -66,7 +66,7 @@ func (ck *checker) onlyFreeModelsOutlastABudget() {
 		wasStopped := slices.ContainsFunc(ck.world.log.lines[r.number], func(line accesslog.Record) bool { return strings.Contains(line.Limit, "budget of") })
 		var kind string
 		switch {
-		case slices.ContainsFunc(r.seenBy, isPaid) && ck.hasPaid(r, func(o *request) bool { return o.closed+step < r.sent }):
+		case slices.ContainsFunc(r.seenBy, isPaid) && ck.hasPaid(r, func(o *request) bool { return ck.chargedAt(o)+step < r.sent }):
 			kind = "a paid model gets a request after the budget is spent"
 		case wasStopped && hasFreeModel:
 			kind = "a budget blocks a free model"

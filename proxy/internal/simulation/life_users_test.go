@@ -108,7 +108,7 @@ func (ck *checker) usersHaveTheirOwnBudgets() {
 			switch {
 			case wasStopped && (!hasBudget || ck.spentByUser(r, func(o *request) bool { return o.sent <= r.closed }) < r.userBudget()):
 				kind = "a user is stopped for what others have spent"
-			case hasBudget && r.delivered > 0 && ck.spentByUser(r, func(o *request) bool { return o.closed+step < r.sent }) >= r.userBudget():
+			case hasBudget && r.delivered > 0 && ck.spentByUser(r, func(o *request) bool { return ck.chargedAt(o)+step < r.sent }) >= r.userBudget():
 				kind = "a user avoids a budget that is spent"
 			default:
 				continue
