@@ -26,6 +26,7 @@ var (
 	onlyEmptyOldServers   = invariantexceptions.New("bad version: with a queue, ranks or two data planes, only an empty old server has room")
 
 	waitedForSeveralModels = invariantexceptions.New("starvation: a request has waited for more than one model")
+	returnedToItsModel     = invariantexceptions.New("starvation: a request left a model that was down, and returned because no fallback took it")
 
 	failedUnnoticed       = invariantexceptions.New("failed call: it met an outage that the data plane had not yet detected")
 	failedWithoutFallback = invariantexceptions.New("failed call: its model is down, and the provider lacks its API")

@@ -3,6 +3,7 @@ package simulation
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -19,6 +20,9 @@ func (ck *checker) noRequestStarves() {
 		if waitedForSeveralModels.Applies(len(tried) > 1) || len(tried) == 0 {
 			continue
 		}
+		if returnedToItsModel.Applies(ck.hasReturnedTo(r, tried[0])) {
+			continue
+		}
 		limit := maxOvertakingInQueue
 		if tried[0].NoQueue {
 			limit = maxOvertakingInBuffer
@@ -29,6 +33,13 @@ func (ck *checker) noRequestStarves() {
 			ck.violate(violation{kind: "a request starves", detail: detail}, r)
 		}
 	}
+}
+
+// hasReturnedTo reports whether a request left the model m because m was down, and came back because no fallback could
+// take it. It then joins the end of the queue, as a retry would, and the access log does not show when.
+func (ck *checker) hasReturnedTo(r *request, m *model) bool {
+	line := ck.world.log.lines[r.number][0]
+	return m.Outage.Kind != "" && line.Cluster == m.backendName() && strings.Contains(line.Fallback, m.backendName())
 }
 
 // lastToOvertake returns the latest request of the same client and proxy Pod that reached the model m while r was still

@@ -92,6 +92,10 @@ func TestLivesThatHaveFailed(t *testing.T) {
 			"responses,lists,keep-alives,limits,fallback,scale-to-zero,streams,background,users,disabled-keys,output-cap,shared-alias,own-fallback,free-models",
 		},
 		{"a check expected a charge while decode still had the request", 1000040, "a frozen model", "completions,messages,prefill-decode,streams,users"},
+		{
+			"a check did not know that a request had left its queue and returned", 1000047, "a frozen model",
+			"queue,priorities,completions,messages,lists,side-effects,keep-alives,limits,fallback,scale-to-zero,streams,two-data-planes,background,users,disabled-keys,shared-alias,own-fallback,free-models",
+		},
 		{"long prompts lined up for one server, and later prompts overtook them on another", 41000076, "a job with long prompts", "queue"},
 		{"a second fallback served a request whose audit record had no prompt", 47, "a model that fails each request", "scale-to-zero,audit-log,shared-alias,own-fallback"},
 		{"an audit record began after an excluded model's keep-alives", 28, "a model that fails each request", "keep-alives,scale-to-zero,streams,audit-log,shared-alias"},
