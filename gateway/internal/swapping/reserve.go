@@ -56,7 +56,11 @@ func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 	isLoading := func(v *modelState) bool {
 		return (v.Use == demand.Wanted || v.Use == demand.Busy) && !v.Serves && !v.hasFailed()
 	}
-	if i := slices.IndexFunc(victims, isLoading); i >= 0 {
+	// If another victim is never idle, the end of the loading would not help, so the idle GPUs would be kept for nothing.
+	isNeverIdle := func(v *modelState) bool {
+		return v.Serves && v.hasRequests() && !v.isPausedFor(m) && !p.wasRecentlyIdle(v)
+	}
+	if i := slices.IndexFunc(victims, isLoading); i >= 0 && !slices.ContainsFunc(victims, isNeverIdle) {
 		m.loadingVictim = victims[i]
 	}
 	for _, v := range victims {
