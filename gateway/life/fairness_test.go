@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
+	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
 
 // This file checks that model swapping is fair, which is part of invariant 5:
@@ -220,7 +221,11 @@ func (t *team) checkVictimsStopTogether(before []*corev1.Pod) {
 		willFit := func(m *teamMember) bool {
 			return m != victim && m.placedReplicas() == 0 && (m.wasWanted(lag) || !m.othersYieldedAt.IsZero()) && m.fitsBesideRunningPods()
 		}
-		if !slices.ContainsFunc(t.members, willFit) {
+		// An edit can start a rollout just as its model is told to stop, and a model keeps its Pods during a rollout.
+		wasEditedMeanwhile := func(m *teamMember) bool {
+			return m != victim && m.decision().phase == swapstate.Yielded && m.Since(m.changedAt) <= lag
+		}
+		if !slices.ContainsFunc(t.members, willFit) && !swapIsDisrupted.Applies(slices.ContainsFunc(t.members, wasEditedMeanwhile)) {
 			t.violate("swapped out one by one: the Pods of %s are stopping, but no waiting model will fit afterwards", victim)
 		}
 	}
