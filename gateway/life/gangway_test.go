@@ -152,6 +152,8 @@ func (w *world) carryOut(actions []action.Action) (isDone bool) {
 			pod = clone(pod)
 			deletioncost.Copy(pod, o)
 			o = pod
+		} else if isPod && a.Verb == action.Update {
+			o.(*corev1.Pod).Status = *pod.Status.DeepCopy() // The API server ignores the status in an update of a Pod.
 		}
 		w.lastWrite = a
 		w.checkCause(a, stored)
