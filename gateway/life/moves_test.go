@@ -171,7 +171,7 @@ func (w *world) checkMoves() {
 		replica, n := record.Group+"/"+record.RoleID, len(record.Moves)
 		switch {
 		case n == 0 || !record.Moves[n-1].Time.Time.Equal(w.now):
-		case w.team != nil && w.isIdle: // A swap has taken the replica off its node. checkExclusion checks the consequences.
+		case w.usesSwapping() && w.isIdle: // A swap has taken the replica off its node. checkExclusion checks the consequences.
 			if r := w.failing[replica]; r != nil {
 				r.moves, r.earlierMoves = n, 0
 				clear(r.needless)

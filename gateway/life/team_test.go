@@ -96,7 +96,7 @@ func (m *teamMember) String() string { return m.name }
 
 func (m *teamMember) swapState() swapstate.State { return swapstate.Read(m.decided) }
 
-func (m *teamMember) usesSwapping() bool { return modelbackends.ScaleToZero(m.model()).Yield > 0 }
+func (w *world) usesSwapping() bool { return modelbackends.ScaleToZero(w.model()).Yield > 0 }
 
 // round advances the clock, lets each part of the cluster act once, and runs the checks. The scheduler runs after the
 // kubelets, so a pending Pod takes freed GPUs before Gangway learns of them.
