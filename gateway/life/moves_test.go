@@ -3,6 +3,7 @@ package life_test
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // This file checks invariant 10: a replica leaves a node on which it has failed to start three times, if its revision
@@ -61,10 +63,25 @@ func (w *world) noteServers() {
 		if !down.Has(replicaOf(p)) {
 			w.haveServed.Insert(p.UID)
 		}
-		if !down.Has(replicaOf(p)) && w.hasProvenItself(p) {
+		if !down.Has(replicaOf(p)) && w.hasProvenItself(p) && !w.lacksFailingReplica(p, pods) {
 			w.servedRevisions.Insert(revisionOf(p))
 		}
 	}
+}
+
+// lacksFailingReplica reports whether a role in p's group has no Pod, because its only Pod was lost while it failed to
+// start with p's revision. The remaining Pods are all Ready then, but they do not show that the revision works.
+func (w *world) lacksFailingReplica(p *corev1.Pod, pods []*corev1.Pod) bool {
+	for name, r := range w.failing {
+		group, roleID, _ := strings.Cut(name, "/")
+		hasRole := func(other *corev1.Pod) bool {
+			return replicaOf(other) == group && strings.HasPrefix(roleID, other.Labels[names.LabelRole]+"-")
+		}
+		if group == replicaOf(p) && r.revision == revisionOf(p) && !slices.ContainsFunc(pods, hasRole) {
+			return true
+		}
+	}
+	return false
 }
 
 func (w *world) hasProvenItself(p *corev1.Pod) bool {
