@@ -90,7 +90,8 @@ func (m *Model) NeedsCluster() bool {
 	default:
 		mayLeaveNode := m.FailsToStart && m.Kind == modelinfo.ModelServing
 		mayNeedSwap := m.isInDemand() && (m.IsAtZero || mayLeaveNode)
-		return mayNeedSwap || !m.IsAtZero && (m.IsUnschedulable || m.IsFreeingCapacity) || m.Swap.Withholds || m.Swap.ReleasesStandby()
+		expectsRetry := m.Swap.Phase == swapstate.Unneeded && !m.Swap.WaitsSince.IsZero()
+		return mayNeedSwap || expectsRetry || !m.IsAtZero && (m.IsUnschedulable || m.IsFreeingCapacity) || m.Swap.Withholds || m.Swap.ReleasesStandby()
 	}
 }
 

@@ -47,9 +47,6 @@ func (p *pass) enqueue(m *modelState) {
 	m.isQueued, m.next.IsDiverted, next.For, next.Pause = true, m.isDiverted(), time.Time{}, swapstate.Pause{}
 	// A model that waits with gated Pods is treated as scaled to zero. At the end of the pass, submit decides whether it keeps the Pods.
 	m.next.IsAtZero = m.next.IsAtZero || !next.Submitted.IsZero()
-	if next.Phase == swapstate.Unneeded && !p.expectsRetry(m) {
-		next.WaitsSince = time.Time{}
-	}
 	switch {
 	case !m.isInDemand() && !m.LacksReports:
 		next.WaitsSince = time.Time{}
@@ -73,6 +70,13 @@ func (p *pass) expectsRetry(m *modelState) bool {
 	return next.Phase == swapstate.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
+// expirePosition forgets the position in the queue of a model whose clients have not retried in time.
+func (p *pass) expirePosition(m *modelState) {
+	if m.next.Swap.Phase == swapstate.Unneeded && !p.expectsRetry(m) {
+		m.next.Swap.WaitsSince = time.Time{}
+	}
+}
+
 // uniquePosition returns the earliest time, at or after the given one, that no model uses as its queue position.
 // Positions must be unique, because a model that yields its GPUs identifies the waiting model by that time.
 func (p *pass) uniquePosition(since time.Time) time.Time {
@@ -94,26 +98,38 @@ func (p *pass) processQueue(queue []*modelState) {
 	p.readVerdicts()
 	queue, stranded := p.excludeFailingNodes(p.removeAwaitingChecks(queue))
 	queue = p.removeTooLarge(queue)
+	// A model whose clients are between two attempts takes its turn too, but only to reserve its victims.
+	for _, m := range p.models {
+		if !m.isQueued && m.Replicas > 0 && p.expectsRetry(m) {
+			queue = append(queue, m)
+		}
+	}
 	slices.SortStableFunc(queue, func(a, b *modelState) int { return p.queuePosition(a).Compare(p.queuePosition(b)) })
 
 	// A model keeps its claim on capacity even against a model that has waited longer, because the GPUs were not freed
 	// for that other model.
 	var others []*modelState
 	for _, m := range queue {
-		if p.hadClaim(m) && p.willFit(m, nil, nil) {
+		if m.isQueued && p.hadClaim(m) && p.willFit(m, nil, nil) {
 			p.claim(m)
 		} else {
 			others = append(others, m)
 		}
 	}
 	for i, m := range others {
+		if !m.isQueued {
+			p.reserveForRetry(m)
+			continue
+		}
 		p.claimOrWait(m)
 		if m.victims != nil && m.next.Swap.Phase != swapstate.Waiting {
 			p.offerFreedCapacity(others[:i])
 		}
 	}
 	p.swapIn()
-	waiting := slices.DeleteFunc(others, func(m *modelState) bool { return m.next.Swap.Phase != swapstate.Waiting || m.victims != nil })
+	waiting := slices.DeleteFunc(others, func(m *modelState) bool {
+		return m.isQueued && m.next.Swap.Phase != swapstate.Waiting || m.victims != nil
+	})
 	p.recordIdleness(append(waiting, stranded...))
 }
 

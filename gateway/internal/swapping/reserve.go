@@ -76,29 +76,34 @@ func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 	}
 }
 
-// keepPausesForRetries keeps models paused for a waiting model whose clients are between two attempts. A client with a
-// short timeout would otherwise restart the reservation with each attempt. Nothing is swapped out until a request is
-// waiting again.
-func (p *pass) keepPausesForRetries() {
-	for _, m := range p.models {
-		if m.isQueued || !p.expectsRetry(m) {
-			continue
-		}
-		paused := slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool {
-			wasPaused := v.Swap.Phase == swapstate.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
-			return !wasPaused || !v.isHolder() || !p.canPause(v, m)
-		})
-		if p.hasPausedTooLong(m, paused) {
-			// No victims (models to swap out) are selected for a model outside the queue, so all models that could have
-			// been its victims back off.
-			couldBeVictim := func(v *modelState) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
-			p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool { return !couldBeVictim(v) }))
-			continue
-		}
-		for _, v := range paused {
-			v.reservedFor, m.reserved = m, paused
-			p.pause(v, m)
-		}
+// reserveForRetry continues the reservation of a model whose clients are between two attempts. With a short timeout,
+// that is most of the time, so the model would otherwise miss its victims' idle periods or lose them to later models.
+// Nothing is swapped out until a request is waiting again.
+func (p *pass) reserveForRetry(m *modelState) {
+	// Kueue's verdict and the excluded nodes are known only for a queued model, and the choice of victims depends on them.
+	if m.kueue != nil || len(p.nodesToExclude(m)) > 0 {
+		p.keepPauses(m)
+		return
+	}
+	m.nodes = p.withoutPool(m.Pool).NodesFor(m.FirstReplica)
+	p.swapOrExplain(m, p.competitorsOf(m))
+}
+
+// keepPauses continues the pauses that began for m, without selecting its victims again.
+func (p *pass) keepPauses(m *modelState) {
+	paused := slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool {
+		wasPaused := v.Swap.Phase == swapstate.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)
+		return !wasPaused || v.reservedFor != nil || !v.isHolder() || !p.canPause(v, m)
+	})
+	if p.hasPausedTooLong(m, paused) {
+		// The victims are unknown, so all models that could have been victims back off.
+		couldBeVictim := func(v *modelState) bool { return v.Pool == m.Pool && p.wasRecentlyIdle(v) }
+		p.giveUpReservation(m, slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool { return !couldBeVictim(v) }))
+		return
+	}
+	for _, v := range paused {
+		v.reservedFor, m.reserved = m, paused
+		p.pause(v, m)
 	}
 }
 

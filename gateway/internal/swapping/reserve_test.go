@@ -227,6 +227,24 @@ func TestAReservationSurvivesTheRetriesOfAnImpatientClient(t *testing.T) {
 	})
 }
 
+func TestAModelThatIsIdleOnlyBetweenRetriesIsPaused(t *testing.T) {
+	// Each offset puts the attempts at another point of the victims' traffic, which has the same period.
+	for offset := range 10 {
+		j, _, _, large := alternating(t, 1, 15*time.Second, 20)
+		j.run(offset)
+		second := 0
+		j.runUntil(120, "the large model is scheduled", func() bool {
+			switch second++; second % 10 {
+			case 1:
+				j.request(large)
+			case 3:
+				large.held = nil
+			}
+			return j.isScheduled(large)
+		})
+	}
+}
+
 func TestAReservationThatEndsBetweenRetriesBacksOff(t *testing.T) {
 	j, a, b, large := alternating(t, 1, 10*time.Second, 18)
 	a.BufferTimeout, b.BufferTimeout = 10*time.Second, 10*time.Second

@@ -53,6 +53,7 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 	var queue []*modelState
 	for _, m := range p.models {
 		p.clearBackoff(m)
+		p.expirePosition(m)
 		if p.needsCapacity(m) {
 			p.enqueue(m)
 			queue = append(queue, m)
@@ -61,7 +62,6 @@ func Decide(models []Model, cluster *Cluster, now time.Time) (_ []Decision, rech
 		}
 	}
 	if cluster != nil {
-		p.keepPausesForRetries()
 		p.processQueue(queue)
 		p.withhold()
 		p.submit()

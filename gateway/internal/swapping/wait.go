@@ -61,6 +61,7 @@ func (p *pass) claimOrWait(m *modelState) {
 }
 
 // swapOrExplain swaps out other models for a model that does not fit. It returns why the model has to wait, if it still does.
+// For a model that is not queued because its clients are between two attempts, it only reserves the victims.
 func (p *pass) swapOrExplain(m *modelState, competitors []competitor) swapstate.Cause {
 	if p.isInBackoff(m) {
 		// The model's last swap failed. The status adds that failure and the end of the backoff to this text.
@@ -85,18 +86,18 @@ func (p *pass) swapOrExplain(m *modelState, competitors []competitor) swapstate.
 		return KueueEvaluates
 	case p.hasPausedTooLong(m, victims):
 		p.giveUpReservation(m, victims)
-	case worst == available:
+	case worst == available && m.isQueued:
 		if p.swapOut(m, victims) {
 			return swapstate.Cause{}
 		}
 		return swapstate.Cause{Text: swappingOut}
-	case worst == intermittent && !p.willFit(m, p.withUnrelatedPods(competitors), victims):
+	case worst <= intermittent && !p.willFit(m, p.withUnrelatedPods(competitors), victims):
 		// Gangway cannot hold back the Pending Pods of other workloads, so the models to swap out would be paused and
 		// then lose their GPUs for nothing.
 		note = "; the GPUs are not reserved for it, because Pending Pods of another workload would take them"
 		p.reserve(m, victims, false)
 	case worst != protected:
-		p.reserve(m, victims, worst == intermittent)
+		p.reserve(m, victims, worst <= intermittent)
 		if slices.ContainsFunc(m.reserved, func(v *modelState) bool { return v.next.Swap.Phase == swapstate.Asked }) {
 			note = "; the other models that it needs are paused as they become idle"
 		}
