@@ -278,7 +278,9 @@ func (m *teamMember) checkWithheldPods(before []*corev1.Pod) {
 		return
 	}
 	pods, _ := m.size()
-	placed, left := len(only(before, isPlaced)), len(only(m.pods(), isPlaced))
+	// A model can be swapped in again while the Pods that it has just yielded are still being removed.
+	isKept := func(p *corev1.Pod) bool { return isPlaced(p) && m.removalReason(p) != "ScaleDown" }
+	placed, left := len(only(before, isKept)), len(only(m.pods(), isKept))
 	hasLostPending := len(only(m.pods(), isPending)) < len(only(before, isPending))
 	switch {
 	case left < min(placed, pods*m.replicas()) && !m.hasOutdatedPods() && m.affectedByFailure.Len() == 0:
