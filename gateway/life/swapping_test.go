@@ -131,7 +131,7 @@ func (m *teamMember) checkDecision(before swapDecision) {
 		m.violate("request cut: %s is told to sleep while it answers", m)
 	}
 	if now.isAsleep && !before.isAsleep {
-		m.checkScaleToZero()
+		m.checkScaleToZero(before)
 	}
 	if before.isAsleep && !before.isSwappingIn() && now.isSwappingIn() {
 		m.checkSwapIn()
@@ -145,7 +145,7 @@ func (m *teamMember) checkDecision(before swapDecision) {
 }
 
 // checkScaleToZero checks the decision to scale the model to zero, right after the control plane has made it.
-func (m *teamMember) checkScaleToZero() {
+func (m *teamMember) checkScaleToZero(before swapDecision) {
 	hasFailed := m.hasFailed() || !m.failedAt.IsZero() || m.asleepCondition().Reason == swapstate.ReasonFailedToStart
 	hasLostNodes := !slices.ContainsFunc(m.pods(), isPlaced) && m.waitsForCapacity()
 	// A model that is activated just as a Pod of an outdated ServingGroup fails can take that Pod's GPUs, which
@@ -155,6 +155,7 @@ func (m *teamMember) checkScaleToZero() {
 		return isPlaced(p) && m.affectedByFailure.Has(p.UID) && revisionOf(p) != m.newVersion()
 	}
 	hasLostPartner := m.waitsForCapacity() && m.placedReplicas() == 0 && slices.ContainsFunc(m.pods(), isLeftBehind)
+	hasJustRestarted := before.phase == swapstate.Asked && !m.isInUse() && max(m.Since(m.placedAt), m.Since(m.disruptedAt)) <= lag
 	switch {
 	case hasFailed:
 		m.noteFailedSwap()
@@ -162,6 +163,7 @@ func (m *teamMember) checkScaleToZero() {
 	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare():
 	case hasLostNodes:
 		m.checkLostNodes()
+	case idleVictimRestarts.Applies(hasJustRestarted):
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
 		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.decision())
 	}
