@@ -108,6 +108,9 @@ func (r *report) obstacle(found *podproblem.Problem) (reason, message string) {
 	switch refusal := r.scheduler().Refusal(); {
 	case r.rollout.hold != nil:
 		return r.rollout.hold.Reason, r.rollout.hold.Message
+	case r.Paused && r.st.NameSplit != nil && r.st.SurgeReplicas > 0:
+		// The surge counts as updated, so the count alone would suggest that no old ServingGroup is left.
+		return workloadv1alpha1.ReasonRolloutPaused, "the rollout is paused during a change of model names, and its surge is still running"
 	case r.Paused:
 		return workloadv1alpha1.ReasonRolloutPaused, "the rollout is paused"
 	case r.download != nil:

@@ -27,7 +27,7 @@ type Pool struct {
 	// surge is removed, because only the scheduler knows which nodes would help.
 	YieldsSurge bool
 	// Settled is true if the units that would remain without the surge are as available as they can be. The surge then
-	// ends, unless a unit is still due for an update.
+	// ends, unless a unit is still due for an update or a paused rollout needs the surge for its model names.
 	Settled bool
 	// Partition is the number of lowest positions that the rollout does not update. With IsPercentage, it is instead
 	// the number of units that keep the current revision.
@@ -149,6 +149,7 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	isDue := func(u Unit) bool { return u.Due }
 	due := countKept(units, Change{}, isDue)
 	surge = rollout.Surge(p.Surge, p.MaxSurge, due, p.Halted, due == 0 && p.Settled)
+	surge = max(surge, p.surgeForNames(units))
 	if surge <= p.Surge && len(units) == p.Wanted+surge {
 		return surge, Change{}
 	}
@@ -169,6 +170,17 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 		return 0, withoutSurge
 	}
 	return surge, p.resize(units, p.Wanted+surge)
+}
+
+// surgeForNames returns how much of its existing surge a paused rollout needs to keep one working unit of each Kind.
+// Without the surge, a model with a single replica would lose either its old name or its new name.
+func (p Pool) surgeForNames(units []Unit) int {
+	// After an undo, the surge might be all that is left of the withdrawn revision, whose names are no longer wanted.
+	isLeftToUpdate := func(u Unit) bool { return u.Outdated && (u.HasCurrent || u.Position < p.Wanted) }
+	if !p.Halted || !slices.ContainsFunc(units, isLeftToUpdate) {
+		return 0
+	}
+	return max(0, min(p.Surge, p.MaxSurge, len(p.sparedKinds(units, p.Wanted+p.Surge))-p.Wanted))
 }
 
 // hasExcess reports whether the count in the spec was lowered by more than the number of units that are already terminating. The end
@@ -195,7 +207,7 @@ type byTier [tierStable + 1][]scale.Unit
 // will remain. A percentage partition protects the best units with the current revision.
 func (p Pool) candidates(units []Unit, n int) (all byTier) {
 	var bestOfKinds []func(Unit) bool
-	for _, kind := range p.sparedKinds(units) {
+	for _, kind := range p.sparedKinds(units, max(n, p.Wanted)) {
 		bestOfKinds = append(bestOfKinds, p.best(units, 1, func(u Unit) bool { return u.Kind == kind }))
 	}
 	inPartition := func(u Unit) bool { return u.Position < p.Partition }
@@ -218,9 +230,9 @@ func (p Pool) candidates(units []Unit, n int) (all byTier) {
 }
 
 // sparedKinds returns the values of Unit.Kind for which a scale-down keeps one working group or role replica, with the
-// updated kind first. The list has at most p.Wanted entries, except that two are always allowed, for the updated kind
-// and one outdated kind.
-func (p Pool) sparedKinds(units []Unit) (kinds []string) {
+// updated kind first. The list has at most n entries, except that two are always allowed, for the updated kind and one
+// outdated kind.
+func (p Pool) sparedKinds(units []Unit, n int) (kinds []string) {
 	for _, isOutdated := range []bool{false, true} {
 		for _, u := range units {
 			if u.Outdated == isOutdated && u.Kind != "" && u.Health > facts.Down && !slices.Contains(kinds, u.Kind) {
@@ -228,7 +240,7 @@ func (p Pool) sparedKinds(units []Unit) (kinds []string) {
 			}
 		}
 	}
-	return kinds[:min(len(kinds), max(2, p.Wanted))]
+	return kinds[:min(len(kinds), max(2, n))]
 }
 
 // best returns a predicate that selects, among the units that match isOfKind, the n units that a scale-down would

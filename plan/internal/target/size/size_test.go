@@ -19,6 +19,9 @@ func TestDecide(t *testing.T) {
 		down    = Unit{Health: facts.Down}
 		leaving = Unit{Health: facts.Down, Terminating: true}
 		removed = Unit{Health: facts.Down, Terminating: true, ScaledDown: true}
+		oldName = Unit{Health: facts.Stable, Available: true, Outdated: true, HasCurrent: true, Kind: "first"}
+		undone  = Unit{Health: facts.Stable, Available: true, Outdated: true, Kind: "third"}
+		paused  = Pool{Wanted: 1, Surge: 1, MaxSurge: 1, Settled: true, Halted: true}
 		ending  = Pool{Wanted: 2, Surge: 1, MaxSurge: 1, Settled: true}
 	)
 	for name, tc := range map[string]struct {
@@ -47,6 +50,18 @@ func TestDecide(t *testing.T) {
 		"a fresh name stays as the surge": {
 			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1}, units: []Unit{due, due, renamed}, surge: 1, remove: []int{1},
 		},
+		"a pause keeps the surge with the new name":   {pool: paused, units: []Unit{oldName, renamed}, surge: 1},
+		"a pause keeps the surge with the old name":   {pool: paused, units: []Unit{renamed, oldName}, surge: 1},
+		"a pause keeps the surge that reverts a name": {pool: paused, units: []Unit{undone, renamed}, surge: 1},
+		"a pause ends the surge of an undone rename":  {pool: paused, units: []Unit{{Health: facts.Stable, Available: true, Kind: "first"}, undone}, remove: []int{1}},
+		"a pause ends a surge that serves no name":    {pool: paused, units: []Unit{oldName, {Health: facts.Down, Kind: "second"}}, remove: []int{1}},
+		"a pause keeps only the surge that the names need": {
+			pool: Pool{Wanted: 1, Surge: 2, MaxSurge: 2, Settled: true, Halted: true}, units: []Unit{oldName, oldName, renamed}, surge: 1, remove: []int{1},
+		},
+		"a pause keeps three names with two replicas": {
+			pool: Pool{Wanted: 2, Surge: 2, MaxSurge: 2, Settled: true, Halted: true}, units: []Unit{oldName, oldName, renamed, undone}, surge: 1, remove: []int{1},
+		},
+		"a pause keeps no surge at zero replicas": {pool: Pool{Surge: 1, Halted: true}, units: []Unit{oldName, renamed}, remove: []int{0, 1}},
 		"a scale-down that kept the surge is not revised": {
 			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, updated, removed}, surge: 1, remove: []int{2},
 		},
