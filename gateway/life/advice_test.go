@@ -62,7 +62,11 @@ func (m *teamMember) followAdvice() {
 	}
 	m.advised++
 	m.noteChange()
+	wasInWindow := m.isInWindow()
 	m.team.rest()
+	if scheduleBeginsLater.Applies(!wasInWindow && m.isInWindow()) {
+		return
+	}
 	// A node drain adds a second wait, for a replacement replica, and lowering the replica count cannot end that wait.
 	onlyReplacementWaits := replacementStillWaits.Applies(m.team.isCordoned() && lackedReplicas && m.placedReplicas() >= m.replicas())
 	if m.waitsForCapacity() && !onlyReplacementWaits {

@@ -87,7 +87,7 @@ func (m *teamMember) observeFairness() {
 // running after each round, it runs just before a request ends an idle period, because the period can fall entirely
 // between two rounds.
 func (m *teamMember) noteIdlePeriod() {
-	if !m.serves() || min(m.Since(m.usedAt), m.Since(m.windowAt)) >= yieldTime+confirmationTime {
+	if !m.serves() || min(m.Since(m.usedAt), m.Since(m.windowAt)) > yieldTime+confirmationTime {
 		m.pausableAt = m.now
 	}
 }

@@ -174,9 +174,11 @@ func (w *world) couldMove(pod *corev1.Pod) bool {
 		other := w.failing[roleReplicaOf(p)]
 		return other != nil && other.moves > 0 && roleReplicaOf(p) != roleReplicaOf(pod)
 	}
+	// An engine also fails while another Pod of its replica is on a lost node, so such failures do not point to a GPU.
+	isLostPartner := func(p *corev1.Pod) bool { return roleReplicaOf(p) == roleReplicaOf(pod) && w.machineOf(p).isSilent() }
 	r := w.failingReplicaOf(pod)
 	return editable(w.model()).leavesFailingNodes() && w.machineOf(pod).hasBrokenGPU && w.servedRevisions.Has(r.revision) && r.moves < maxMoves &&
-		!w.isHeldPod(pod) && w.hasCapacityToMove(pod) &&
+		!w.isHeldPod(pod) && w.hasCapacityToMove(pod) && !slices.ContainsFunc(w.pods(), isLostPartner) &&
 		len(pod.Spec.NodeSelector) == 0 && slices.ContainsFunc(w.openNodes(), works) && !slices.ContainsFunc(w.pods(), mayBeMoving)
 }
 

@@ -296,7 +296,7 @@ func (m *teamMember) checkWithheldPods(before []*corev1.Pod) {
 
 // checkNothingIsWithheld checks that no replicas are withheld and no swap is left unfinished once the team is at rest.
 func (m *teamMember) checkNothingIsWithheld() {
-	if s := m.decision(); s.withholds || s.phase == swapstate.Asked || s.phase == swapstate.Next {
+	if s := m.decision(); s.withholds || s.phase == swapstate.Next {
 		m.violate("turn left: nothing changes any more, and %s is %+v", m, s)
 	}
 }

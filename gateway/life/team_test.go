@@ -231,7 +231,9 @@ func (t *team) rest() (isAtRest bool) {
 	}
 	for began, written := t.now, t.now; t.Since(written) < quietTime && t.violation == nil; {
 		t.round()
-		if t.version != t.roundBegan && !t.isDrainRenewed() {
+		// A model without requests can stay paused for minutes without any write, until its reservation expires.
+		isPaused := func(m *teamMember) bool { return m.decision().phase == swapstate.Asked }
+		if t.version != t.roundBegan && !t.isDrainRenewed() || slices.ContainsFunc(t.members, isPaused) {
 			written = t.now
 		}
 		if t.bouncedAt.After(began.Add(quietTime)) {
