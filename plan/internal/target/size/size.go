@@ -172,15 +172,22 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	return surge, p.resize(units, p.Wanted+surge)
 }
 
-// surgeForNames returns how much of its existing surge a paused rollout needs to keep one working unit of each Kind.
-// Without the surge, a model with a single replica would lose either its old name or its new name.
+// surgeForNames returns how much of its existing surge a paused rollout needs to keep one unit of each Kind.
+// Without the surge, a model with a single replica would lose either its old name or its new name. A unit that is down
+// counts too, because it can recover, whereas a surge that has ended does not return during the pause.
 func (p Pool) surgeForNames(units []Unit) int {
 	// After an undo, the surge might be all that is left of the withdrawn revision, whose names are no longer wanted.
 	isLeftToUpdate := func(u Unit) bool { return u.Outdated && (u.HasCurrent || u.Position < p.Wanted) }
 	if !p.Halted || !slices.ContainsFunc(units, isLeftToUpdate) {
 		return 0
 	}
-	return max(0, min(p.Surge, p.MaxSurge, len(p.sparedKinds(units, p.Wanted+p.Surge))-p.Wanted))
+	kinds := sets.New[string]()
+	for _, u := range units {
+		if u.Kind != "" && !u.ScaledDown {
+			kinds.Insert(u.Kind)
+		}
+	}
+	return max(0, min(p.Surge, p.MaxSurge, kinds.Len()-p.Wanted))
 }
 
 // hasExcess reports whether the count in the spec was lowered by more than the number of units that are already terminating. The end

@@ -54,7 +54,8 @@ func TestDecide(t *testing.T) {
 		"a pause keeps the surge with the old name":   {pool: paused, units: []Unit{renamed, oldName}, surge: 1},
 		"a pause keeps the surge that reverts a name": {pool: paused, units: []Unit{undone, renamed}, surge: 1},
 		"a pause ends the surge of an undone rename":  {pool: paused, units: []Unit{{Health: facts.Stable, Available: true, Kind: "first"}, undone}, remove: []int{1}},
-		"a pause ends a surge that serves no name":    {pool: paused, units: []Unit{oldName, {Health: facts.Down, Kind: "second"}}, remove: []int{1}},
+		"a pause keeps a surge that is down":          {pool: paused, units: []Unit{oldName, {Health: facts.Down, Kind: "second"}}, surge: 1},
+		"a pause ends a surge with the same name":     {pool: paused, units: []Unit{oldName, oldName}, remove: []int{1}},
 		"a pause keeps only the surge that the names need": {
 			pool: Pool{Wanted: 1, Surge: 2, MaxSurge: 2, Settled: true, Halted: true}, units: []Unit{oldName, oldName, renamed}, surge: 1, remove: []int{1},
 		},
