@@ -80,6 +80,7 @@ func (w *world) roundTrip(kind string) {
 // working. It returns how many of these Pods have the revision that undo returns to, because a partition keeps the
 // others in any case.
 func (w *world) tryAndUndo(original manifest, edit string) int {
+	editedAt := w.now
 	w.play("edit "+edit, "rest")
 	working := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) })
 	if original.v != nil {
@@ -95,6 +96,10 @@ func (w *world) tryAndUndo(original manifest, edit string) int {
 	ofTarget := only(working, func(p *corev1.Pod) bool {
 		return original.ms == nil || names.RevisionName(w.name, p.Labels[names.LabelRevision]) == original.ms.Status.UpdateRevision
 	})
+	if w.autoscaler != nil {
+		// A replica that the autoscaler adds meanwhile gets the last revision that has served, and the undo updates it.
+		working = only(working, func(p *corev1.Pod) bool { return !p.CreationTimestamp.After(editedAt) || slices.Contains(ofTarget, p) })
+	}
 	if tripShrinksACanary.Applies(w.autoscaler != nil && original.ms != nil && hasPercentPartition(original)) {
 		working = ofTarget // A percentage partition keeps fewer of the other Pods after a scale-down.
 	}

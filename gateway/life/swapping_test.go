@@ -55,6 +55,7 @@ func (m *teamMember) checkWait(elapsed time.Duration) {
 	switch {
 	case !m.isOwedSwap():
 		m.overdue, m.behindLoading = 0, 0
+	case pausedForEarlier.Applies(m.isBehindPausedVictim()):
 	case !slices.ContainsFunc(m.allPods(), isTerminating):
 		m.overdue += elapsed
 		if m.isBehindLoadingVictim() {
@@ -93,6 +94,16 @@ func (m *teamMember) isBehindLoadingVictim() bool {
 		loading := m.team.membersWhere(func(v *teamMember) bool { return earlier.mayDisplace(v) && v.isLoading() && v.hasBufferedRequest() })
 		return !earlier.fitsWithout(idle) && !earlier.fitsWithout(loading) && earlier.fitsWithout(slices.Concat(idle, loading))
 	})
+}
+
+// isBehindPausedVictim reports whether one of m's victims has buffered requests while a model that has waited longer
+// than m still needs GPUs. checkPause limits how long that lasts.
+func (m *teamMember) isBehindPausedVictim() bool {
+	isPaused := func(v *teamMember) bool { return !v.pausedSince.IsZero() }
+	isEarlier := func(other *teamMember) bool {
+		return other.isWaitingForGPUs() && other.waitingSince.Before(m.waitingSince)
+	}
+	return slices.ContainsFunc(m.requiredVictims(), isPaused) && slices.ContainsFunc(m.team.members, isEarlier)
 }
 
 // canBeSwappedIn reports whether a model takes part in swapping and needs a swap to get a replica.
