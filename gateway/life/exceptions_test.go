@@ -48,6 +48,7 @@ var (
 	idleVictimRestarts    = invariantexceptions.New("05 swaps: an idle model yields although a disruption has just restarted its Pod")
 	scheduleBeginsLater   = invariantexceptions.New("05 swaps: a schedule that begins after the advice was followed asks for more replicas")
 	pausedForEarlier      = invariantexceptions.New("05 swaps: a victim is paused for an earlier model, and has buffered requests of its own")
+	halfAReplicaDrains    = invariantexceptions.New("05 swaps: a model that has lost a part of its only replica drains the rest")
 	swapsOverlap          = invariantexceptions.New("05 swaps: several models have a turn, so the beneficiary is unknown")
 	capacityIsUncertain   = invariantexceptions.New("05 swaps: a model yields although GPUs are free, because other Pods may take them")
 	withheldOrChanged     = invariantexceptions.New("05 swaps: a model that withholds replicas was just changed, or cannot start")

@@ -142,7 +142,8 @@ func (m *teamMember) observe() {
 	case m.hasPlacedReplica():
 		m.placedAt, m.loadsSince = cmp.Or(m.placedAt, m.now), cmp.Or(m.loadsSince, m.now)
 	case m.team.isCordoned():
-		m.placedAt = time.Time{} // A node drain leaves the model no capacity to keep.
+		// A node drain leaves the model no capacity to keep, and its next Pods get a progress deadline of their own.
+		m.placedAt, m.loadsSince = time.Time{}, time.Time{}
 	}
 	if m.decision().isSwappingIn() {
 		m.swapInSeenAt = m.now

@@ -138,7 +138,8 @@ func (m *teamMember) canYield() bool {
 // each of the leader's passes.
 func (m *teamMember) checkDecision(before swapDecision) {
 	now := m.decision()
-	if now.isAsleep && slices.ContainsFunc(only(m.pods(), isPlaced), m.hasOpenRequest) {
+	hasOpenRequest := now.isAsleep && slices.ContainsFunc(only(m.pods(), isPlaced), m.hasOpenRequest)
+	if hasOpenRequest && !halfAReplicaDrains.Applies(m.placedReplicas() == 0) {
 		m.violate("request cut: %s is told to sleep while it answers", m)
 	}
 	if now.isAsleep && !before.isAsleep {
@@ -174,6 +175,7 @@ func (m *teamMember) checkScaleToZero(before swapDecision) {
 	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare():
 	case hasLostNodes:
 		m.checkLostNodes()
+	case halfAReplicaDrains.Applies(m.team.isCordoned() && m.placedReplicas() == 0 && m.waitsForCapacity()):
 	case idleVictimRestarts.Applies(hasJustRestarted):
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
 		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.decision())
