@@ -215,6 +215,7 @@ func (w *world) run(args ...string) (succeeded bool) {
 		if !succeeded {
 			w.violate("failed command: it has changed the model nevertheless")
 		}
+		w.forgetReplacedRevisions()
 		w.noteRollout()
 	}
 	return succeeded
