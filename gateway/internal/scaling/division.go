@@ -16,6 +16,8 @@ type division struct {
 	// pools is the number of ServingGroups if the target is a role, and 1 otherwise. All pools get the same number of
 	// replicas.
 	pools int
+	// isSettling is true while a replica does not serve, or may have served for less than minReadySeconds.
+	isSettling bool
 }
 
 func (d division) poolSize(replicas int) int { return (replicas + d.pools - 1) / d.pools }
@@ -56,6 +58,11 @@ func (d division) divide(replicas int) [autoscale.Sides]float64 {
 	}
 	if d.Growth == workloadv1alpha1.GrowthUpdate {
 		update = all - earlier
+	}
+	if added < 0 && d.isSettling {
+		// A scale-down removes the least healthy replicas first, even if the partition holds them back. The rollout never
+		// replaces an updated replica with an old one, so the autoscaler would have to add the removed replica again.
+		earlier = min(earlier, max(1, int(d.Earlier)+added))
 	}
 	return [...]float64{autoscale.Earlier: float64(earlier), autoscale.Update: float64(update)}
 }

@@ -17,8 +17,7 @@ import (
 // at other times.
 type nameSplit struct {
 	// names lists, for each side of the rollout (earlier and update), the model names that only that side serves.
-	names [autoscale.Sides][]string
-	autoscale.Split
+	names    [autoscale.Sides][]string
 	division division
 	// floor is the replica count that must remain so that every name is served. If maxReplicas does not allow that
 	// count, floor is 0 and tooMany contains the count instead.
@@ -47,7 +46,7 @@ func readNameSplit(t target, most int) nameSplit {
 	if i := slices.IndexFunc(divisions, func(d workloadv1alpha1.DivisionStatus) bool { return d.Role == t.subject.Role }); i >= 0 {
 		s.division.DivisionStatus = divisions[i]
 	}
-	s.Split, s.floor = s.division.split(), s.division.leastWith(int(s.division.MinReplicas))
+	s.floor = s.division.leastWith(int(s.division.MinReplicas))
 	if s.floor > most {
 		s.floor, s.tooMany = 0, s.floor
 	}

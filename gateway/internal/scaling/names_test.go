@@ -168,6 +168,18 @@ func TestAScaleDownLeavesEachNameItsReplicas(t *testing.T) {
 	}
 }
 
+func TestAScaleDownWaitsForTheReplicaThatAnOldNameNeeds(t *testing.T) {
+	b := renameBed(t, "growth: Update, partition: 50%, minReplicas: 2", 2, 2)
+	b.patch(modelServing, "spec: {minReadySeconds: 300}")
+	b.patch(modelServing, "status: {servingReplicas: 3}")
+	b.autoscale("a", modelServing)
+	b.loadByName(15, 0)
+	b.expect("a", 200, 4, "")
+	b.patch(modelServing, "status: {servingReplicas: 4}")
+	b.expect("a", 300, 4, "NamesDiffer: not scaling down")
+	b.expect("a", 20, 3, "")
+}
+
 func TestThePartitionOfARoleAppliesInEachGroup(t *testing.T) {
 	const twoStay = "growth: Update, partition: 2, minReplicas: 3"
 	b := renameBed(t, proportional, 2, 0)

@@ -62,6 +62,8 @@ type Reconciler struct {
 type autoscalerHistory struct {
 	uid types.UID
 	autoscale.History
+	// settlesAt is when all replicas will have served for minReadySeconds. It is zero while a replica does not serve.
+	settlesAt time.Time
 }
 
 // NewReconciler returns a Reconciler without any history, which is how a new leader starts. The registry can be nil.
@@ -151,8 +153,8 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], p.seen)
 	policy = p.goal.applyTo(policy, p.replicas)
-	policy.Unusable, policy.Split = p.unusable, p.split.Split
-	p.decision = r.decide(a, policy, p.seen)
+	policy.Unusable = p.unusable
+	p.decision = r.decide(a, policy, p)
 	if p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)
 	}
@@ -177,7 +179,7 @@ func (p pass) policy(spec *gangwayv1alpha1.ModelAutoscalerSpec) (autoscale.Polic
 	return autoscale.Policy{Min: least, Max: int(spec.MaxReplicas), Scheduled: scheduled, Delay: delay}, nil
 }
 
-func (r *Reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Policy, o autoscale.Observation) (d autoscale.Decision) {
+func (r *Reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, policy autoscale.Policy, p pass) (d autoscale.Decision) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	name := client.ObjectKeyFromObject(a)
@@ -188,7 +190,15 @@ func (r *Reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Poli
 			m.History = autoscale.Fresh()
 		}
 	}
-	d, m.History = autoscale.Decide(p, m.History, o)
+	if p.serving < p.replicas {
+		m.settlesAt = time.Time{}
+	} else if m.settlesAt.IsZero() && p.modelServing != nil {
+		// Add a second, as the planner does for the rounded timestamp of a Pod's condition.
+		m.settlesAt = p.seen.Time.Add(time.Duration(p.modelServing.Spec.MinReadySeconds)*time.Second + time.Second)
+	}
+	p.split.division.isSettling = m.settlesAt.IsZero() || p.seen.Time.Before(m.settlesAt)
+	policy.Split = p.split.division.split()
+	d, m.History = autoscale.Decide(policy, m.History, p.seen)
 	r.histories[name] = m
 	return d
 }
