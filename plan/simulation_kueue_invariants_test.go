@@ -77,7 +77,7 @@ func (sim *simulation) checkSubmitted(pod *corev1.Pod) {
 	}
 }
 
-// recordResubmission lowers the numbers of replicas that must start together with a Pod when a pass updates the Pod. The Pod
+// recordResubmission lowers the number of replicas that must start together with a Pod when a pass updates the Pod. The Pod
 // stays in its Pod group, but the spec may require fewer replicas than when the Pod was created.
 func (sim *simulation) recordResubmission(pod *corev1.Pod) {
 	if required, wasEmpty := sim.kueue.history.required[pod.UID]; wasEmpty {

@@ -142,7 +142,7 @@ func (m *teamMember) observe() {
 	case m.hasPlacedReplica():
 		m.placedAt, m.loadsSince = cmp.Or(m.placedAt, m.now), cmp.Or(m.loadsSince, m.now)
 	case m.team.isCordoned():
-		// A node drain leaves the model no capacity to keep, and its next Pods get a progress deadline of their own.
+		// After a node drain, the model has no capacity to keep, and the progress deadline restarts for its new Pods.
 		m.placedAt, m.loadsSince = time.Time{}, time.Time{}
 	}
 	if m.decision().isSwappingIn() {

@@ -293,7 +293,7 @@ func (m *teamMember) checkWithheldPods(before []*corev1.Pod) {
 		return
 	}
 	pods, _ := m.size()
-	// A model can be swapped in again while the Pods that it has just yielded are still being removed.
+	// A model can be swapped in again while its Pods from before the last swap are still being removed.
 	isKept := func(p *corev1.Pod) bool { return isPlaced(p) && m.removalReason(p) != "ScaleDown" }
 	placed, left := len(only(before, isKept)), len(only(m.pods(), isKept))
 	hasLostPending := len(only(m.pods(), isPending)) < len(only(before, isPending))

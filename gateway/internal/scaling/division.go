@@ -16,7 +16,7 @@ type division struct {
 	// pools is the number of ServingGroups if the target is a role, and 1 otherwise. All pools get the same number of
 	// replicas.
 	pools int
-	// isSettling is true while a replica does not serve, or may have served for less than minReadySeconds.
+	// isSettling is true while any replica is not serving, or may have been serving for less than minReadySeconds.
 	isSettling bool
 }
 

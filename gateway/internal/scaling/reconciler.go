@@ -62,7 +62,7 @@ type Reconciler struct {
 type autoscalerHistory struct {
 	uid types.UID
 	autoscale.History
-	// settlesAt is when all replicas will have served for minReadySeconds. It is zero while a replica does not serve.
+	// settlesAt is when all replicas will have served for minReadySeconds. It is zero while any replica is not serving.
 	settlesAt time.Time
 }
 

@@ -70,7 +70,7 @@ func (p *pass) expectsRetry(m *modelState) bool {
 	return next.Phase == swapstate.Unneeded && !next.WaitsSince.IsZero() && p.isBefore(next.Began.Add(retryGrace))
 }
 
-// expirePosition forgets the position in the queue of a model whose clients have not retried in time.
+// expirePosition clears a model's queue position if its clients have not retried within retryGrace.
 func (p *pass) expirePosition(m *modelState) {
 	if m.next.Swap.Phase == swapstate.Unneeded && !p.expectsRetry(m) {
 		m.next.Swap.WaitsSince = time.Time{}
@@ -98,7 +98,7 @@ func (p *pass) processQueue(queue []*modelState) {
 	p.readVerdicts()
 	queue, stranded := p.excludeFailingNodes(p.removeAwaitingChecks(queue))
 	queue = p.removeTooLarge(queue)
-	// A model whose clients are between two attempts takes its turn too, but only to reserve its victims.
+	// A model whose clients are between two attempts is processed in queue order too, but only to reserve its victims.
 	for _, m := range p.models {
 		if !m.isQueued && m.Replicas > 0 && p.expectsRetry(m) {
 			queue = append(queue, m)

@@ -56,7 +56,7 @@ func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 	isLoading := func(v *modelState) bool {
 		return (v.Use == demand.Wanted || v.Use == demand.Busy) && !v.Serves && !v.hasFailed()
 	}
-	// If another victim is never idle, the end of the loading would not help, so the idle GPUs would be kept for nothing.
+	// If another victim is never idle, m cannot start even after the load, so reserving the idle GPUs would waste them.
 	isNeverIdle := func(v *modelState) bool {
 		return v.Serves && v.hasRequests() && !v.isPausedFor(m) && !p.wasRecentlyIdle(v)
 	}
@@ -77,8 +77,8 @@ func (p *pass) reserve(m *modelState, victims []*modelState, mayPause bool) {
 }
 
 // reserveForRetry continues the reservation of a model whose clients are between two attempts. With a short timeout,
-// that is most of the time, so the model would otherwise miss its victims' idle periods or lose them to later models.
-// Nothing is swapped out until a request is waiting again.
+// no request is waiting most of the time, so the model would otherwise miss its victims' idle periods or lose the victims
+// to later models. Nothing is swapped out until a request is waiting again.
 func (p *pass) reserveForRetry(m *modelState) {
 	// Kueue's verdict and the excluded nodes are known only for a queued model, and the choice of victims depends on them.
 	if m.kueue != nil || len(p.nodesToExclude(m)) > 0 {

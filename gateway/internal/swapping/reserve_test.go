@@ -228,7 +228,7 @@ func TestAReservationSurvivesTheRetriesOfAnImpatientClient(t *testing.T) {
 }
 
 func TestAModelThatIsIdleOnlyBetweenRetriesIsPaused(t *testing.T) {
-	// Each offset puts the attempts at another point of the victims' traffic, which has the same period.
+	// The attempts and the victims' traffic repeat at fixed intervals, so each offset tests a different alignment.
 	for offset := range 10 {
 		j, _, _, large := alternating(t, 1, 15*time.Second, 20)
 		j.run(offset)

@@ -141,7 +141,7 @@ func (r *Replica) claim(m *Model) revisionClaimKind {
 	isDown, stepHasBegun := m.Unproven.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
 	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes() && m.ReservesNodes(r.group.Record.Replacement)
 	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || yieldsNodes)
-	// During a rename, a fallback revision cannot stand in for a lost updated replica, because it lacks the new name.
+	// During a rename, a fallback revision cannot replace a lost updated replica, because it lacks the new name.
 	hadNewName := m.Status.NameSplit != nil && r.origin.Own == m.Update
 	switch {
 	case isDown && (m.WaitsForNodes(r.Replica) || isWaitingSurge):

@@ -44,8 +44,8 @@
 //
 // Any output resumes the keep-alives. Only model servers are examined, so a provider never gets a request that costs
 // money. Keep-alives also stop when a server has had a request for ten minutes without output, unless an examination
-// explains the delay. A queued request gets no keep-alives while every server that is not ejected has reached the
-// table's last row.
+// explains the delay. A queued request gets no keep-alives while at least one server is frozen (the table's last row)
+// and all others are frozen or ejected.
 //
 // # Why does this request get 422?
 //

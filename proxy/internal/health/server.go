@@ -169,8 +169,8 @@ type Server struct {
 	failedClients []string
 	// isExamined is true while Server.examine is running.
 	isExamined bool
-	// isFrozen is true from when a watch finds that the engine's counters stand still until the next sign of work. It
-	// outlasts the watch, which ends with its calls, so that queued requests do not get keep-alives again in between.
+	// isFrozen is true from when an examination finds the engine frozen until the next sign of work. The watch ends with
+	// its last call, so the flag is kept here. Otherwise, queued requests would get keep-alives again between two watches.
 	isFrozen bool
 	// failedInEngine is true if requests that run the model have failed. Only a request that runs the model can then
 	// prove that the server has recovered.

@@ -193,9 +193,8 @@ func (w *watch) stall(isFrozen bool) {
 	}
 }
 
-// IsFrozen reports whether an examination has found an engine frozen, and no other server is left that could work. It
-// requires the evidence of the engine's counters, because an engine that is merely silent may be busy with long
-// requests.
+// IsFrozen reports whether at least one server is frozen and all others are frozen or ejected. A server counts as frozen
+// only if its engine's counters have stopped, because an engine that is merely silent may be busy with long requests.
 func (g *Group) IsFrozen() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -22,9 +22,9 @@ const (
 	// noticeTime is how long the proxy Pods may take to detect that a model is down. Detection requires clients to time
 	// out at each frozen server.
 	noticeTime = 35 * time.Second
-	// leastExposure is how much of noticeTime a proxy Pod must have been able to send requests to a frozen model. It
-	// covers the time in which several requests arrive, and the 10 seconds until their clients give up. It is shorter
-	// than noticeTime, so that a brief failure of the audit endpoint does not excuse any lost request.
+	// leastExposure is how long a proxy Pod must have been able to send requests to a frozen model before it has to
+	// detect the freeze. It allows for several requests to arrive, plus the 10 seconds until their clients give up. It is
+	// shorter than noticeTime, so that a brief failure of the audit endpoint does not excuse a lost request.
 	leastExposure = 20 * time.Second
 	// maxProbes is how many requests each proxy Pod may lose after it has detected an outage, to find out whether the
 	// model has recovered.

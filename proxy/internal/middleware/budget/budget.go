@@ -108,8 +108,8 @@ func (m *Middleware) check(req *request.Request) error {
 }
 
 // needsCheck reports whether a budget has yet to admit the request. A budget with allowFreeModels may have admitted a
-// rerouted request only because its first model was free. That reason does not apply to a request that has returned to
-// its first model.
+// rerouted request only because its first model was free. A request that has returned to its first model was already
+// admitted for that model.
 func needsCheck(req *request.Request, a account.Account, limit *spending.Limit) bool {
 	return !req.WasCheckedBy(a) || limit.AllowFreeModels && limit.Rejects() && !req.IsBack()
 }
