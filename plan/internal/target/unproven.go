@@ -141,20 +141,25 @@ func (r *Replica) claim(m *Model) revisionClaimKind {
 	isDown, stepHasBegun := m.Unproven.pools[r.Pool].roleIsDown, m.IsReplaced(r.group)
 	yieldsNodes := stepHasBegun && r.IsSpare() && r.group.needsNodes() && m.ReservesNodes(r.group.Record.Replacement)
 	isWaitingSurge := r.Surge && !facts.IsScheduled(r.Replica) && (m.QuotaExceeded || yieldsNodes)
-	// During a rename, a fallback revision cannot replace a lost updated replica, because it lacks the new name.
-	hadNewName := m.Status.NameSplit != nil && r.origin.Own == m.Update
 	switch {
 	case isDown && (m.WaitsForNodes(r.Replica) || isWaitingSurge):
 		return claimNone // The broken replicas might occupy the nodes or quota that r needs, so r must not delay their replacement.
 	case r.isActive:
 		return claimGranted
-	case r.Protected, m.Paused && !stepHasBegun && !hadNewName, r.IsSpare() && m.Unproven.WouldBeSpare(r):
+	case r.Protected, r.isKeptBackByPause(m), r.IsSpare() && m.Unproven.WouldBeSpare(r):
 		return claimDenied
 	case r.Surge, r.ReplacementFor.IsLost:
 		return claimUrgent
 	default:
 		return claimOrdinary
 	}
+}
+
+// isKeptBackByPause reports whether a pause keeps the update revision from a replica without Pods.
+func (r *Replica) isKeptBackByPause(m *Model) bool {
+	// During a rename, a fallback revision cannot replace a lost updated replica, because it lacks the new name.
+	hadNewName := m.Status.NameSplit != nil && r.origin.Own == m.Update
+	return m.Paused && !m.IsReplaced(r.group) && !hadNewName
 }
 
 // needsNodes reports whether one of the group's non-optional replicas lacks nodes, so that optional replicas must leave
