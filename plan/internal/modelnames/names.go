@@ -92,7 +92,7 @@ func (s ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 		stoodFor := r.RoutedAliases[name]
 		stays, standsFor := false, ""
 		switch {
-		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !s.allLack(cmp.Or(stoodFor, name), s.earlierThatHaveServed()...):
+		case r.AwaitsWeights && slices.Contains(r.Routed, name) && !s.allLack(cmp.Or(stoodFor, name), s.earlierInUse()...):
 			// The edit has not reached any Pod yet, so a name that the old Pods serve stays as it is.
 			stays, standsFor = true, stoodFor
 		case slices.Contains(r.Dropped, name):
@@ -117,14 +117,16 @@ func (s ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 	return old, aliases
 }
 
-// earlierThatHaveServed returns the earlier revisions that have a replica which has served. If there are none, as when
-// the model is scaled to zero, it returns all earlier revisions.
-func (s ServedRevisions) earlierThatHaveServed() []servedRevision {
-	proven := slices.DeleteFunc(slices.Clone(s.earlier), func(m servedRevision) bool { return !m.hasServed })
-	if len(proven) == 0 {
-		return s.earlier
+// earlierInUse returns the earlier revisions that get the model's requests: those with a replica that has served, or
+// else those whose replicas will start next. If the model wants no replicas, it returns all earlier revisions.
+func (s ServedRevisions) earlierInUse() []servedRevision {
+	if proven := slices.DeleteFunc(slices.Clone(s.earlier), func(m servedRevision) bool { return !m.hasServed }); len(proven) > 0 {
+		return proven
 	}
-	return proven
+	if wanted := slices.DeleteFunc(slices.Clone(s.earlier), func(m servedRevision) bool { return m.wanted == 0 }); len(wanted) > 0 {
+		return wanted
+	}
+	return s.earlier
 }
 
 // isRenamed reports whether a name that the spec has dropped was renamed: an earlier revision serves that name instead
