@@ -67,6 +67,7 @@ var (
 
 	serverMayLeave      = invariantexceptions.New("07 servers: the server has failed, is extra, or was leaving before a scale-up")
 	modelMayScaleToZero = invariantexceptions.New("07 servers: the model is idle or has no route")
+	lastResortEnds      = invariantexceptions.New("07 servers: the server's group is not serving, because another role has failed")
 	partnerLeaves       = invariantexceptions.New("07 servers: the role's partner is scaled down or replaced")
 	requestMayBeCut     = invariantexceptions.New("07 requests: the ServingGroup has failed, the model has no route, or draining is off")
 	crashesNeverRest    = invariantexceptions.New("08 rest: engines keep crashing")

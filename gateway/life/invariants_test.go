@@ -41,6 +41,8 @@ type checker struct {
 	// extraServers holds the Pods in served for which isExtra was true at the last check. They are remembered because a
 	// replacement replica can take over, and cease to be extra, between two checks.
 	extraServers []*corev1.Pod
+	// lastResorts holds the Pods in served for which isLastResort was true at the last check.
+	lastResorts []*corev1.Pod
 	// idleAt is when the model was last seen to be idle, and editedAt is when the user last changed it.
 	idleAt, editedAt time.Time
 	// wantedAtRemoval maps each serving Pod that is being removed to the model's desired replica count when the removal

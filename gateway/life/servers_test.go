@@ -84,8 +84,9 @@ func (w *world) checkServers() {
 		wasLeaving := isLeaving && (wanted < **m.replicas || w.removalReason(p) == "StandIn")
 		return serverMayLeave.Applies(w.affectedByFailure.Has(p.UID) || w.isExtra(p) || slices.Contains(w.extraServers, p) || wasLeaving)
 	})
+	before = slices.DeleteFunc(before, func(p *corev1.Pod) bool { return lastResortEnds.Applies(slices.Contains(w.lastResorts, p)) })
 	w.served = w.servers()
-	w.extraServers = only(w.served, w.isExtra)
+	w.extraServers, w.lastResorts = only(w.served, w.isExtra), only(w.served, w.isLastResort)
 	w.noteRemovals()
 	if len(before) == 0 || modelMayScaleToZero.Applies(w.mayScaleToZero() || !w.isRouted()) {
 		return
@@ -105,6 +106,19 @@ func (w *world) checkServers() {
 			w.checkBudget("replicas of "+role.Name+" in "+group, count(before), count(w.served), *role.Replicas, role.MaxUnavailable)
 		}
 	}
+}
+
+// isLastResort reports whether a failure has left a server's ServingGroup without a Ready Pod of some role. Such a
+// server gets requests only until another group serves, as docs/routing.md says.
+func (w *world) isLastResort(server *corev1.Pod) bool {
+	ms := w.modelServing()
+	if ms == nil || !w.failedGroups.Has(replicaOf(server)) {
+		return false
+	}
+	ready := only(w.pods(), func(p *corev1.Pod) bool { return replicaOf(p) == replicaOf(server) && isReady(p) })
+	return slices.ContainsFunc(ms.Spec.Template.Roles, func(role workloadv1alpha1.Role) bool {
+		return *role.Replicas > 0 && !slices.ContainsFunc(ready, func(p *corev1.Pod) bool { return p.Labels[names.LabelRole] == role.Name })
+	})
 }
 
 // mayScaleToZero reports whether the model is idle, or was idle within the last round. The manager can scale a model to
