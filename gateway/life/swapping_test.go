@@ -97,13 +97,13 @@ func (m *teamMember) isBehindLoadingVictim() bool {
 }
 
 // isBehindPausedVictim reports whether one of m's victims has buffered requests while a model that has waited longer
-// than m still needs GPUs. checkPause limits how long that lasts.
+// than m could use that victim's GPUs. checkPause limits how long that lasts.
 func (m *teamMember) isBehindPausedVictim() bool {
-	isPaused := func(v *teamMember) bool { return !v.pausedSince.IsZero() }
-	isEarlier := func(other *teamMember) bool {
-		return other.isWaitingForGPUs() && other.waitingSince.Before(m.waitingSince)
-	}
-	return slices.ContainsFunc(m.requiredVictims(), isPaused) && slices.ContainsFunc(m.team.members, isEarlier)
+	return slices.ContainsFunc(m.requiredVictims(), func(victim *teamMember) bool {
+		return !victim.pausedSince.IsZero() && slices.ContainsFunc(m.team.members, func(earlier *teamMember) bool {
+			return earlier.isWaitingForGPUs() && earlier.waitingSince.Before(m.waitingSince) && earlier.mayDisplace(victim)
+		})
+	})
 }
 
 // canBeSwappedIn reports whether a model takes part in swapping and needs a swap to get a replica.
@@ -139,7 +139,7 @@ func (m *teamMember) canYield() bool {
 func (m *teamMember) checkDecision(before swapDecision) {
 	now := m.decision()
 	hasOpenRequest := now.isAsleep && slices.ContainsFunc(only(m.pods(), isPlaced), m.hasOpenRequest)
-	if hasOpenRequest && !halfAReplicaDrains.Applies(m.placedReplicas() == 0) {
+	if hasOpenRequest && !halfAReplicaDrains.Applies(m.hasLostHalfAReplica()) {
 		m.violate("request cut: %s is told to sleep while it answers", m)
 	}
 	if now.isAsleep && !before.isAsleep {
@@ -154,6 +154,12 @@ func (m *teamMember) checkDecision(before swapDecision) {
 	if now.withholds {
 		m.checkWithholding()
 	}
+}
+
+// hasLostHalfAReplica reports whether a node drain has left the model without a whole replica, and the missing Pods do
+// not fit in the cluster.
+func (m *teamMember) hasLostHalfAReplica() bool {
+	return m.team.isCordoned() && m.placedReplicas() == 0 && m.waitsForCapacity()
 }
 
 // checkScaleToZero checks the decision to scale the model to zero, right after the control plane has made it.
@@ -175,7 +181,7 @@ func (m *teamMember) checkScaleToZero(before swapDecision) {
 	case m.placedAt.IsZero(), m.replicas() == 0, m.isSpare():
 	case hasLostNodes:
 		m.checkLostNodes()
-	case halfAReplicaDrains.Applies(m.team.isCordoned() && m.placedReplicas() == 0 && m.waitsForCapacity()):
+	case halfAReplicaDrains.Applies(m.hasLostHalfAReplica()):
 	case idleVictimRestarts.Applies(hasJustRestarted):
 	case m.isInUse(), m.loadsSince.Equal(m.placedAt):
 		m.violate("turn lost: %s is busy or loads, and is %+v", m, m.decision())

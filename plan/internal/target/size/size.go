@@ -172,9 +172,9 @@ func decideRolling(p Pool, units []Unit) (surge int, change Change) {
 	return surge, p.resize(units, p.Wanted+surge)
 }
 
-// surgeForNames returns how much of its existing surge a paused rollout needs to keep one unit of each Kind.
+// surgeForNames returns how much of its existing surge a halted rollout needs to keep one unit of each Kind.
 // Without the surge, a model with a single replica would lose either its old name or its new name. A unit that is down
-// counts too, because it can recover, whereas a surge that has ended does not return during the pause.
+// counts too, because it can recover, whereas a surge that has ended does not return until the rollout continues.
 func (p Pool) surgeForNames(units []Unit) int {
 	// After an undo, the surge might be all that is left of the withdrawn revision, whose names are no longer wanted.
 	isLeftToUpdate := func(u Unit) bool { return u.Outdated && (u.HasCurrent || u.Position < p.Wanted) }
