@@ -89,7 +89,7 @@ func (p *pass) reserveForRetry(m *modelState) {
 	p.swapOrExplain(m, p.competitorsOf(m))
 }
 
-// keepPauses continues the pauses that began for m, without selecting its victims again.
+// keepPauses continues the pauses that began for m, while its victims cannot be selected again.
 func (p *pass) keepPauses(m *modelState) {
 	paused := slices.DeleteFunc(slices.Clone(p.models), func(v *modelState) bool {
 		wasPaused := v.Swap.Phase == swapstate.Asked && v.Swap.For.Equal(m.next.Swap.WaitsSince)

@@ -13,10 +13,13 @@ import (
 
 // alternating returns a node with two GPUs that are held by two small models, and a large model that needs both. The small
 // models get one request in each period, half a period apart, so they are never idle at the same time.
-func alternating(t *testing.T, seed uint64, yield time.Duration, period int64) (j *judged, a, b, large *simulated) {
+func alternating(t *testing.T, seed uint64, yield time.Duration, period int64, setups ...func(*world)) (j *judged, a, b, large *simulated) {
 	t.Helper()
 	j = judge(t, newWorld(seed, 2))
 	a, b, large = j.add("a", 1, 1), j.add("b", 1, 1), j.add("large", 1, 2)
+	for _, setup := range setups {
+		setup(j.world)
+	}
 	j.start(a, b)
 	a.YieldAfter, a.period, b.YieldAfter, b.period, b.offset = yield, period, yield, period, period/2
 	j.run(int(period))
@@ -44,6 +47,23 @@ func (j *judged) runUntilPaused(models ...*simulated) (paused *simulated) {
 		return paused != nil
 	})
 	return paused
+}
+
+// retryUntilScheduled acts as a client that sends a request once per period and gives up after timeout. It fails the
+// test if the model is not scheduled within limit. All durations are in seconds.
+func (j *judged) retryUntilScheduled(m *simulated, limit, timeout, period int) {
+	j.t.Helper()
+	second := 0
+	j.runUntil(limit, m.Name+" is scheduled", func() bool {
+		switch second % period {
+		case 0:
+			j.request(m)
+		case timeout:
+			m.held = nil
+		}
+		second++
+		return j.isScheduled(m)
+	})
 }
 
 func TestALargeModelDoesNotStarve(t *testing.T) {
@@ -215,16 +235,19 @@ func TestAReservationEndsWithTheRequestsOfTheWaitingModel(t *testing.T) {
 
 func TestAReservationSurvivesTheRetriesOfAnImpatientClient(t *testing.T) {
 	j, _, _, large := alternating(t, 1, time.Minute, 100)
-	second := 0
-	j.runUntil(210, "the large model is scheduled", func() bool {
-		switch second++; second % 12 {
-		case 1:
-			j.request(large)
-		case 8:
-			large.held = nil
-		}
-		return j.isScheduled(large)
-	})
+	j.retryUntilScheduled(large, 210, 7, 12)
+}
+
+func TestAReservationSurvivesKueuesEvaluationOfEachRetry(t *testing.T) {
+	for name, quota := range map[string]int{"full quota": 2, "full nodes": 8} {
+		t.Run(name, func(t *testing.T) {
+			for offset := range 10 {
+				j, _, _, large := alternating(t, 1, 15*time.Second, 20, func(w *world) { w.useKueue(quota) })
+				j.run(offset)
+				j.retryUntilScheduled(large, 240, 7, 12)
+			}
+		})
+	}
 }
 
 func TestAModelThatIsIdleOnlyBetweenRetriesIsPaused(t *testing.T) {
@@ -232,16 +255,7 @@ func TestAModelThatIsIdleOnlyBetweenRetriesIsPaused(t *testing.T) {
 	for offset := range 10 {
 		j, _, _, large := alternating(t, 1, 15*time.Second, 20)
 		j.run(offset)
-		second := 0
-		j.runUntil(120, "the large model is scheduled", func() bool {
-			switch second++; second % 10 {
-			case 1:
-				j.request(large)
-			case 3:
-				large.held = nil
-			}
-			return j.isScheduled(large)
-		})
+		j.retryUntilScheduled(large, 120, 2, 10)
 	}
 }
 

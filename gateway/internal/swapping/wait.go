@@ -56,6 +56,9 @@ func (p *pass) claimOrWait(m *modelState) {
 		if cause.Text == "" {
 			cause = p.swapOrExplain(m, competitors)
 		}
+		if cause == KueueEvaluates {
+			p.keepPauses(m) // Each retry of a client submits a new Workload, and the pauses must outlast its evaluation.
+		}
 		m.next.Swap.Cause = cause
 	}
 }
