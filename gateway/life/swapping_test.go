@@ -84,7 +84,7 @@ func (m *teamMember) isOwedSwap() bool {
 }
 
 // isBehindLoadingVictim reports whether a model that has waited longer than m needs both the idle GPUs that m could
-// take, and the GPUs of a model that is loading to serve its own requests.
+// take, and the GPUs of a model that is loading to serve its own requests. Its other victims must be idle from time to time.
 func (m *teamMember) isBehindLoadingVictim() bool {
 	return slices.ContainsFunc(m.team.members, func(earlier *teamMember) bool {
 		if !earlier.isWaitingForGPUs() || !earlier.waitingSince.Before(m.waitingSince) || !earlier.canBeSwappedIn() {
@@ -92,7 +92,8 @@ func (m *teamMember) isBehindLoadingVictim() bool {
 		}
 		idle := earlier.requiredVictims()
 		loading := m.team.membersWhere(func(v *teamMember) bool { return earlier.mayDisplace(v) && v.isLoading() && v.hasBufferedRequest() })
-		return !earlier.fitsWithout(idle) && !earlier.fitsWithout(loading) && earlier.fitsWithout(slices.Concat(idle, loading))
+		intermittent := m.team.membersWhere(func(v *teamMember) bool { return earlier.mayDisplace(v) && v.serves() && v.Since(v.pausableAt) <= maxPause })
+		return len(loading) > 0 && !earlier.fitsWithout(idle) && !earlier.fitsWithout(loading) && earlier.fitsWithout(slices.Concat(idle, intermittent, loading))
 	})
 }
 
