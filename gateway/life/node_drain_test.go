@@ -32,6 +32,7 @@ func (t *team) setCordon(isCordoned bool) {
 	node := clone(named[*corev1.Node](t.store, drainedNode))
 	node.Spec.Unschedulable = isCordoned
 	t.put(node)
+	t.cordonedAt = t.now
 	t.noteDisruption()
 }
 
@@ -39,6 +40,7 @@ func (t *team) runNodeDrains() {
 	if !t.isCordoned() {
 		return
 	}
+	t.cordonedAt = t.now
 	for _, m := range t.members {
 		before := m.pods()
 		m.evictFrom(drainedNode)

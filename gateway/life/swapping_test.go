@@ -92,7 +92,9 @@ func (m *teamMember) isBehindLoadingVictim() bool {
 		}
 		idle := earlier.requiredVictims()
 		loading := m.team.membersWhere(func(v *teamMember) bool { return earlier.mayDisplace(v) && v.isLoading() && v.hasBufferedRequest() })
-		intermittent := m.team.membersWhere(func(v *teamMember) bool { return earlier.mayDisplace(v) && v.serves() && v.Since(v.pausableAt) <= maxPause })
+		intermittent := m.team.membersWhere(func(v *teamMember) bool {
+			return earlier.mayDisplace(v) && v.serves() && v.Since(v.pausableAt) <= maxPause
+		})
 		return len(loading) > 0 && !earlier.fitsWithout(idle) && !earlier.fitsWithout(loading) && earlier.fitsWithout(slices.Concat(idle, intermittent, loading))
 	})
 }
@@ -158,9 +160,9 @@ func (m *teamMember) checkDecision(before swapDecision) {
 }
 
 // hasLostHalfAReplica reports whether a node drain has left the model without a whole replica, and the missing Pods do
-// not fit in the cluster.
+// not fit in the cluster. The drain may have just ended.
 func (m *teamMember) hasLostHalfAReplica() bool {
-	return m.team.isCordoned() && m.placedReplicas() == 0 && m.waitsForCapacity()
+	return m.Since(m.team.cordonedAt) <= lag && m.placedReplicas() == 0 && m.waitsForCapacity()
 }
 
 // checkScaleToZero checks the decision to scale the model to zero, right after the control plane has made it.

@@ -44,6 +44,8 @@ type team struct {
 	foreignPlacedAt time.Time
 	// hasRejection is true if admission has rejected a new model.
 	hasRejection bool
+	// cordonedAt is the last time at which the drained node was cordoned.
+	cordonedAt time.Time
 }
 
 // teamMember is one model in a team. It combines the model's world with its state in the two proxy Pods, and with what
