@@ -83,8 +83,8 @@ func (m *teamMember) isOwedSwap() bool {
 	return m.fitsAvoiding(m.mayExclude, gone) && !swapHasCompetitor.Applies(m.hasCompetitor(gone) || m.team.hasForeignCompetitor())
 }
 
-// isBehindLoadingVictim reports whether a model that has waited longer than m needs both the idle GPUs that m could
-// take, and the GPUs of a model that is loading to serve its own requests. Its other victims must be idle from time to time.
+// isBehindLoadingVictim reports whether a model that has waited longer than m needs the GPUs of a model that is loading
+// to serve its own requests, as well as the GPUs of models that are idle now or from time to time.
 func (m *teamMember) isBehindLoadingVictim() bool {
 	return slices.ContainsFunc(m.team.members, func(earlier *teamMember) bool {
 		if !earlier.isWaitingForGPUs() || !earlier.waitingSince.Before(m.waitingSince) || !earlier.canBeSwappedIn() {
@@ -95,7 +95,10 @@ func (m *teamMember) isBehindLoadingVictim() bool {
 		intermittent := m.team.membersWhere(func(v *teamMember) bool {
 			return earlier.mayDisplace(v) && v.serves() && v.Since(v.pausableAt) <= maxPause
 		})
-		return len(loading) > 0 && !earlier.fitsWithout(idle) && !earlier.fitsWithout(loading) && earlier.fitsWithout(slices.Concat(idle, intermittent, loading))
+		needsLoadingBeside := func(others []*teamMember) bool {
+			return !earlier.fitsWithout(others) && earlier.fitsWithout(slices.Concat(others, loading))
+		}
+		return !earlier.fitsWithout(loading) && (needsLoadingBeside(idle) || needsLoadingBeside(slices.Concat(idle, intermittent)))
 	})
 }
 
@@ -159,8 +162,8 @@ func (m *teamMember) checkDecision(before swapDecision) {
 	}
 }
 
-// hasLostHalfAReplica reports whether a node drain has left the model without a whole replica, and the missing Pods do
-// not fit in the cluster. The drain may have just ended.
+// hasLostHalfAReplica reports whether the model has no fully scheduled replica and is waiting for capacity, during a
+// node drain or just after one.
 func (m *teamMember) hasLostHalfAReplica() bool {
 	return m.Since(m.team.cordonedAt) <= lag && m.placedReplicas() == 0 && m.waitsForCapacity()
 }

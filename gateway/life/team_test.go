@@ -44,7 +44,7 @@ type team struct {
 	foreignPlacedAt time.Time
 	// hasRejection is true if admission has rejected a new model.
 	hasRejection bool
-	// cordonedAt is the last time at which the drained node was cordoned.
+	// cordonedAt is when the drained node was last seen to be cordoned. It advances until the node is uncordoned.
 	cordonedAt time.Time
 }
 

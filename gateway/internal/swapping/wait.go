@@ -57,7 +57,8 @@ func (p *pass) claimOrWait(m *modelState) {
 			cause = p.swapOrExplain(m, competitors)
 		}
 		if cause == KueueEvaluates {
-			p.keepPauses(m) // Each retry of a client submits a new Workload, and the pauses must outlast its evaluation.
+			// A client's retry or an outdated verdict leads to a new Workload. The victims stay paused while Kueue evaluates it.
+			p.keepPauses(m)
 		}
 		m.next.Swap.Cause = cause
 	}

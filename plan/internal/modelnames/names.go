@@ -117,8 +117,8 @@ func (s ServedRevisions) Names(r Route) (old []string, aliases routerules.Aliase
 	return old, aliases
 }
 
-// earlierInUse returns the earlier revisions that get the model's requests: those with a replica that has served, or
-// else those whose replicas will start next. If the model wants no replicas, it returns all earlier revisions.
+// earlierInUse returns the earlier revisions that have a replica which has served. If there are none, it returns those
+// with a wanted replica, because they will start next. If there are none of those either, it returns all earlier revisions.
 func (s ServedRevisions) earlierInUse() []servedRevision {
 	if proven := slices.DeleteFunc(slices.Clone(s.earlier), func(m servedRevision) bool { return !m.hasServed }); len(proven) > 0 {
 		return proven
