@@ -20,7 +20,7 @@ if has gateway.networking.k8s.io; then
   classes=$(kubectl get gatewayclasses --output=name) || classes=unknown
 else
   missing "The Gateway API" "a model with a gatewayRef gets no route. To install its CRDs:" \
-    "kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.6.3/standard-install.yaml"
+    "kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.7.1/standard-install.yaml"
 fi
 [[ -n $classes ]] || missing "A Gateway controller" \
   "nothing serves routes, so models have no address. To install Gangway's own, which needs the Gateway API:" \

@@ -36,7 +36,7 @@ func TestOnlyWholeReplicasOfServingGroupsGetRequests(t *testing.T) {
 	f.create(class(), gateway("llm", http), ms, toModel, &inferencev1.InferencePool{ObjectMeta: metav1.ObjectMeta{Name: "pool"}, Spec: inferencev1.InferencePoolSpec{
 		Selector:          inferencev1.LabelSelector{MatchLabels: map[inferencev1.LabelKey]inferencev1.LabelValue{names.LabelModelServing: "llm"}},
 		TargetPorts:       []inferencev1.Port{{Number: 8000}},
-		EndpointPickerRef: inferencev1.EndpointPickerRef{Name: "picker", Port: &inferencev1.Port{Number: 9002}},
+		EndpointPickerRef: &inferencev1.EndpointPickerRef{Name: "picker", Port: &inferencev1.Port{Number: 9002}},
 	}})
 	pods := readyPods(t, f, ms)
 	unready := func(name string) error {

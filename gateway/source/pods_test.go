@@ -81,7 +81,7 @@ func poolWithLabel(key inferencev1.LabelKey) *inferencev1.InferencePool {
 	return &inferencev1.InferencePool{ObjectMeta: metav1.ObjectMeta{Name: "pool"}, Spec: inferencev1.InferencePoolSpec{
 		Selector:    inferencev1.LabelSelector{MatchLabels: map[inferencev1.LabelKey]inferencev1.LabelValue{key: "vllm"}},
 		TargetPorts: []inferencev1.Port{{Number: 8000}},
-		EndpointPickerRef: inferencev1.EndpointPickerRef{
+		EndpointPickerRef: &inferencev1.EndpointPickerRef{
 			Name: "picker", Port: &inferencev1.Port{Number: 9002}, FailureMode: inferencev1.EndpointPickerFailOpen,
 		},
 	}}

@@ -69,7 +69,7 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 	pool := &inferencev1.InferencePool{ObjectMeta: meta, Spec: inferencev1.InferencePoolSpec{
 		Selector:          inferencev1.LabelSelector{MatchLabels: map[inferencev1.LabelKey]inferencev1.LabelValue{"app": "vllm"}},
 		TargetPorts:       []inferencev1.Port{{Number: 8000}},
-		EndpointPickerRef: inferencev1.EndpointPickerRef{Name: "picker", Port: &inferencev1.Port{Number: 9002}},
+		EndpointPickerRef: &inferencev1.EndpointPickerRef{Name: "picker", Port: &inferencev1.Port{Number: 9002}},
 	}}
 	b.create(pool)
 	testEntries(b, pool, &pool.Status.Parents, 32, func(ref gatewayv1.ParentReference, controller gatewayv1.GatewayController, c []metav1.Condition) inferencev1.ParentStatus {

@@ -130,7 +130,7 @@ func setSession(c *routev3.WeightedCluster_ClusterWeight, s *balancing.Session) 
 	}
 	name, state := "envoy.http.stateful_session.header", message(&headerv3.HeaderBasedSessionState{Name: s.Name})
 	if !s.Header {
-		cookie := &httptypev3.Cookie{Name: s.Name, Path: "/"}
+		cookie := &httptypev3.Cookie{Name: s.Name, Path: cmp.Or(s.Path, "/")}
 		if s.Permanent {
 			cookie.Ttl = durationpb.New(s.Lifetime)
 		}

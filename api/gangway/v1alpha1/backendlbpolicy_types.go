@@ -66,7 +66,7 @@ type BackendLBPolicySpec struct {
 	// rule takes precedence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!has(self.sessionName) || self.sessionName.matches('^[-A-Za-z0-9_.]+$')",message="must be the name of a cookie or header: use letters, digits, '-', '_' and '.'",fieldPath=".sessionName"
-	SessionPersistence *gatewayv1.SessionPersistence `json:"sessionPersistence,omitempty"`
+	SessionPersistence *SessionPersistence `json:"sessionPersistence,omitempty"`
 
 	// CircuitBreaker limits the number of in-flight requests.
 	// +optional

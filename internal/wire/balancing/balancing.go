@@ -130,6 +130,8 @@ type Session struct {
 	// Name is the name of the cookie, or of the header if Header is set.
 	Name   string `json:"name"`
 	Header bool   `json:"header,omitzero"`
+	// Path is the cookie's Path attribute, or empty for /.
+	Path string `json:"path,omitzero"`
 	// Lifetime is how long a session lasts, or 0 for no limit. A Permanent cookie expires after the Lifetime, and other
 	// cookies expire when the browser session ends.
 	Lifetime  time.Duration `json:"lifetime,omitzero"`

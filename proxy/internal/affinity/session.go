@@ -5,6 +5,7 @@
 package affinity
 
 import (
+	"cmp"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
@@ -85,7 +86,7 @@ func (s *Sessions) Start(h http.Header, server uint64, https bool, now time.Time
 		h.Set(s.settings.Name, token)
 		return
 	}
-	cookie := http.Cookie{Name: s.settings.Name, Value: token, Path: "/", HttpOnly: true, SameSite: http.SameSiteLaxMode}
+	cookie := http.Cookie{Name: s.settings.Name, Value: token, Path: cmp.Or(s.settings.Path, "/"), HttpOnly: true, SameSite: http.SameSiteLaxMode}
 	// Browsers drop cookies with these prefixes unless they are Secure.
 	cookie.Secure = https || strings.HasPrefix(cookie.Name, "__Host-") || strings.HasPrefix(cookie.Name, "__Secure-")
 	if s.settings.Permanent {

@@ -81,7 +81,7 @@ func (b *Backends) pool(wanted ID) (*Backend, report.Problem) {
 }
 
 func (b *Backends) pickerOf(pool *inferencev1.InferencePool) (*Backend, report.Problem) {
-	ref := &pool.Spec.EndpointPickerRef
+	ref := pool.Spec.EndpointPickerRef
 	to := objectindex.NewRef(cmp.Or(string(ref.Kind), objectindex.Service), pool.Namespace, string(ref.Name))
 	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != objectindex.Service {
 		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is in the API group %q, which is not supported for this kind; use a Service", group)
@@ -112,8 +112,8 @@ func (b *Backends) picker(name types.NamespacedName, number int32) (*Backend, re
 	return result, report.Problem{}
 }
 
-// hasPicker reports whether an InferencePool has an endpoint picker, which is optional in later versions of the API.
-func hasPicker(pool *inferencev1.InferencePool) bool { return pool.Spec.EndpointPickerRef.Name != "" }
+// hasPicker reports whether an InferencePool has an endpoint picker, which is optional.
+func hasPicker(pool *inferencev1.InferencePool) bool { return pool.Spec.EndpointPickerRef != nil }
 
 func failsClosed(pool *inferencev1.InferencePool) bool {
 	return hasPicker(pool) && pool.Spec.EndpointPickerRef.FailureMode != inferencev1.EndpointPickerFailOpen

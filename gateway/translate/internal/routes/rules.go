@@ -244,7 +244,7 @@ func (r *reader) session(path *field.Path, index int, spec *gatewayv1.SessionPer
 	if spec == nil {
 		return nil
 	}
-	s, err := sessions.Read(spec, r.object.GetUID(), r.route.Path+"/"+cmp.Or(r.route.RuleNames[index], strconv.Itoa(index)))
+	s, err := sessions.OfRoute(spec, r.object.GetUID(), r.route.Path+"/"+cmp.Or(r.route.RuleNames[index], strconv.Itoa(index)))
 	if err != nil {
 		r.ignored.Add("%s.%s", path.Child("sessionPersistence"), err)
 		return nil

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -29,27 +31,64 @@ var notForSessions = []string{
 	"trailer", "transfer-encoding", "upgrade",
 }
 
-// Read translates a sessionPersistence field. owner is the UID of the route or policy that contains the field. By
-// default, each scope gets its own cookie name. An error message starts with the name of the invalid field.
-func Read(spec *gatewayv1.SessionPersistence, owner types.UID, scope string) (balancing.Session, error) {
+// OfRoute translates the sessionPersistence of a route rule. owner is the route's UID. By default, each scope gets its
+// own cookie name. An error message starts with the name of the invalid field.
+func OfRoute(spec *gatewayv1.SessionPersistence, owner types.UID, scope string) (balancing.Session, error) {
+	cookie := ptr.Deref(spec.Cookie, gatewayv1.CookieConfig{})
+	f := fields{
+		kind: spec.Type, timeout: spec.AbsoluteTimeout, lifetime: cookie.LifetimeType, path: ptr.Deref(cookie.Path, ""),
+		name: string(ptr.Deref(cookie.Name, "")), nameField: "cookie.name (sessionName before Gateway API 1.7)",
+	}
+	if spec.Header != nil {
+		f.name, f.nameField = string(spec.Header.Name), "header.name (sessionName before Gateway API 1.7)"
+	}
+	return f.read(owner, scope)
+}
+
+// OfPolicy is like OfRoute, for the sessionPersistence of a BackendLBPolicy.
+func OfPolicy(spec *gangwayv1alpha1.SessionPersistence, owner types.UID, scope string) (balancing.Session, error) {
+	f := fields{kind: spec.Type, timeout: spec.AbsoluteTimeout, name: ptr.Deref(spec.SessionName, ""), nameField: "sessionName"}
+	if spec.CookieConfig != nil {
+		f.lifetime = spec.CookieConfig.LifetimeType
+	}
+	return f.read(owner, scope)
+}
+
+// fields are the session settings, which routes and policies spell differently.
+type fields struct {
+	kind     *gatewayv1.SessionPersistenceType
+	timeout  *gatewayv1.Duration
+	lifetime *gatewayv1.CookieLifetimeType
+	path     string
+	// name is the name of the cookie or header, and nameField is the field that sets it.
+	name, nameField string
+}
+
+func (f fields) read(owner types.UID, scope string) (balancing.Session, error) {
 	// The UID is a suitable seed, because it is random and all replicas know it.
-	s := balancing.Session{Name: ptr.Deref(spec.SessionName, ""), Seed: string(owner)}
-	switch kind := ptr.Deref(spec.Type, gatewayv1.CookieBasedSessionPersistence); kind {
+	s := balancing.Session{Name: f.name, Seed: string(owner)}
+	switch kind := ptr.Deref(f.kind, gatewayv1.CookieBasedSessionPersistence); kind {
 	case gatewayv1.CookieBasedSessionPersistence:
 		s.Name = cmp.Or(s.Name, fmt.Sprintf("gangway-session-%.4x", sha256.Sum256([]byte(scope))))
-		s.Permanent = spec.CookieConfig != nil && ptr.Deref(spec.CookieConfig.LifetimeType, "") == gatewayv1.PermanentCookieLifetimeType
+		s.Permanent = ptr.Deref(f.lifetime, "") == gatewayv1.PermanentCookieLifetimeType
+		if f.path != "/" {
+			s.Path = f.path
+		}
 	case gatewayv1.HeaderBasedSessionPersistence:
 		s.Name, s.Header = cmp.Or(strings.ToLower(s.Name), "x-gangway-session"), true
 	default:
 		return s, fmt.Errorf("type: %q is not supported; use Cookie or Header", kind)
 	}
 	if !httpguts.ValidHeaderFieldName(s.Name) || s.Header && slices.Contains(notForSessions, s.Name) {
-		return s, fmt.Errorf("sessionName: %q is not a valid name, or has another meaning in HTTP; use one such as x-session", s.Name)
+		return s, fmt.Errorf("%s: %q is not a valid name, or has another meaning in HTTP; use one such as x-session", f.nameField, s.Name)
 	}
-	if t := spec.AbsoluteTimeout; t != nil {
-		lifetime, err := time.ParseDuration(string(*t))
+	if s.Path != "" && (s.Path[0] != '/' || (&http.Cookie{Name: s.Name, Path: s.Path}).Valid() != nil) {
+		return s, fmt.Errorf("cookie.path: %.100q must start with a slash, and contain only printable ASCII other than semicolons; use a path such as /chat", s.Path)
+	}
+	if f.timeout != nil {
+		lifetime, err := time.ParseDuration(string(*f.timeout))
 		if err != nil || lifetime < 0 {
-			return s, fmt.Errorf("absoluteTimeout: %q is not a duration; use a value such as 1h30m", *t)
+			return s, fmt.Errorf("absoluteTimeout: %q is not a duration; use a value such as 1h30m", *f.timeout)
 		}
 		s.Lifetime = lifetime
 	}

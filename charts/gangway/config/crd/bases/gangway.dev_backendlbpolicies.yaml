@@ -444,52 +444,37 @@ spec:
                   takes precedence.
                 properties:
                   absoluteTimeout:
-                    description: |-
-                      AbsoluteTimeout defines the absolute timeout of the persistent session. Once the AbsoluteTimeout duration has elapsed, the session becomes invalid.
-
-                      Support: Extended
+                    description: AbsoluteTimeout is how long a session lasts after
+                      its first request, such as `1h`. If it is not set, sessions
+                      do not expire.
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                   cookieConfig:
-                    description: |-
-                      CookieConfig provides configuration settings that are specific to cookie-based session persistence.
-
-                      Support: Core
+                    description: CookieConfig configures the cookie. It requires the
+                      type `Cookie`.
                     properties:
                       lifetimeType:
                         default: Session
-                        description: |-
-                          LifetimeType specifies whether the cookie has a permanent or session-based lifetime. A permanent cookie persists until its specified expiry time, defined by the Expires or Max-Age cookie attributes, while a session cookie is deleted when the current session ends.
-
-                          When set to "Permanent", AbsoluteTimeout indicates the cookie's lifetime via the Expires or Max-Age cookie attributes and is required.
-
-                          When set to "Session", AbsoluteTimeout indicates the absolute lifetime of the cookie tracked by the gateway and is optional.
-
-                          Defaults to "Session".
-
-                          Support: Core for "Session" type
-
-                          Support: Extended for "Permanent" type Default: Session.
+                        description: 'LifetimeType controls how long a browser keeps
+                          the cookie. A `Session` cookie is deleted when the browser
+                          closes. A `Permanent` cookie is kept for `absoluteTimeout`,
+                          which is then required. Default: Session.'
                         enum:
                         - Permanent
                         - Session
                         type: string
                     type: object
                   sessionName:
-                    description: |-
-                      SessionName defines the name of the persistent session token which may be reflected in the cookie or the header. Users should avoid reusing session names to prevent unintended consequences, such as rejection or unpredictable behavior.
-
-                      Support: Implementation-specific Limits: up to 128 characters.
+                    description: 'SessionName is the name of the cookie or header
+                      that carries the token. By default, each backend gets its own
+                      cookie name, and the header is `x-gangway-session`. Limits:
+                      up to 128 characters.'
                     maxLength: 128
                     type: string
                   type:
                     default: Cookie
-                    description: |-
-                      Type defines the type of session persistence such as through the use of a header or cookie. Defaults to cookie based session persistence.
-
-                      Support: Core for "Cookie" type
-
-                      Support: Extended for "Header" type Default: Cookie.
+                    description: 'Type selects whether a cookie or a header carries
+                      the token. Default: Cookie.'
                     enum:
                     - Cookie
                     - Header
@@ -547,6 +532,7 @@ spec:
                         SectionName is the name of a section within the target resource. When unspecified, this targetRef targets the entire resource. In the following resources, SectionName is interpreted as the following:
 
                         * Gateway: Listener name
+                        * ListenerSet: Listener name
                         * HTTPRoute: HTTPRouteRule name
                         * Service: Port name
 

@@ -30,7 +30,7 @@ var Kind = policy.Kind{
 // settings, which are derived from it.
 type change struct {
 	settings balancing.Settings
-	session  *gatewayv1.SessionPersistence
+	session  *gangwayv1alpha1.SessionPersistence
 	owner    types.UID
 }
 
@@ -40,7 +40,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 		own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
 		own.KeepAlive, own.ShortPromptsFirst, own.NoQuarantine = 0, false, false
 	} else if c.session != nil {
-		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // translate has already validated the session settings.
+		own.Session, _ = sessions.OfPolicy(c.session, c.owner, b.Name) // translate has already validated the session settings.
 	}
 	b.Balancing = &own
 	return b
@@ -49,7 +49,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 func translate(c *objectindex.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gateway types.NamespacedName) (result policy.Result) {
 	settings := settingsOf(&p.Spec)
 	if p.Spec.SessionPersistence != nil {
-		session, err := sessions.Read(p.Spec.SessionPersistence, p.UID, "")
+		session, err := sessions.OfPolicy(p.Spec.SessionPersistence, p.UID, "")
 		if err != nil {
 			result.Invalid = report.New(gatewayv1.PolicyReasonInvalid, "spec.sessionPersistence."+err.Error())
 			return result
