@@ -72,7 +72,7 @@ func (s *server) forward(client net.Conn, first []byte, to *routing.Connections,
 	if cluster == nil {
 		return errNoBackend
 	}
-	server, err := cluster.ConnectClient(s.context, l.Client, to.Attempts)
+	server, err := cluster.Connect(s.context, l.Client, to.Attempts)
 	if err != nil {
 		return err
 	}

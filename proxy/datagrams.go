@@ -88,7 +88,7 @@ func (d *datagrams) session(client netip.AddrPort) *udpSession {
 	s.record.Cluster = c.listener.UDP.Cluster()
 	err := errNoBackend
 	if cluster := c.Clusters[s.record.Cluster]; cluster != nil {
-		s.server, err = cluster.ClientSession(s.record.Client)
+		s.server, err = cluster.Session(s.record.Client)
 	}
 	if err != nil {
 		d.ended(s.record, err)

@@ -80,7 +80,7 @@ func start(t *testing.T, proxies trusted) *dataPlane {
 	}
 	d.run(t, folder,
 		"--service-cluster", gateway.String(), "--service-node", gateway.String()+"/envoy-0", "--disable-hot-restart",
-		"--config-yaml", asInPod.Replace(envoy.PodBootstrap(controlPlane)),
+		"--config-yaml", asInPod.Replace(envoy.Bootstrap(controlPlane)),
 		"--concurrency", "2", "--file-flush-interval-msec", "100", "--log-level", "warning")
 	return d
 }

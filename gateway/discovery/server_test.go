@@ -136,7 +136,7 @@ func TestDeltaUnsubscribe(t *testing.T) {
 func TestReconnectedDeltaStreamGetsTheDifference(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFixture(t)
-		sets, err := f.publish("a", "b@10.0.0.2").Complete()
+		sets, err := f.publish("a", "b@10.0.0.2").For(nil)
 		if err != nil {
 			t.Fatal(err)
 		}

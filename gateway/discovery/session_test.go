@@ -92,7 +92,7 @@ func TestRoutesAlwaysHaveTheirBackends(t *testing.T) {
 					backends := []string{"a", "b", "c", "d"}
 					random.Shuffle(4, func(i, j int) { backends[i], backends[j] = backends[j], backends[i] })
 					last = build(t, backends[:1+random.IntN(3)]...)
-					sets, err := last.Complete()
+					sets, err := last.For(nil)
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -104,7 +104,7 @@ func TestRoutesAlwaysHaveTheirBackends(t *testing.T) {
 				m.answer(s, 0)
 				drain()
 			}
-			sets, err := last.Complete()
+			sets, err := last.For(nil)
 			if err != nil {
 				t.Fatal(err)
 			}

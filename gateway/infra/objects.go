@@ -264,7 +264,7 @@ func (d dataPlane) useEnvoy(c *corev1.Container) {
 		"--service-cluster", node,
 		"--service-node", node + "/$(POD_NAME)",
 		"--disable-hot-restart",
-		"--config-yaml", envoy.PodBootstrap(d.controlPlaneAddress),
+		"--config-yaml", envoy.Bootstrap(d.controlPlaneAddress),
 	}
 	c.Env = append(c.Env, podField("POD_IP", "status.podIP"), podField("POD_IPS", "status.podIPs"))
 	for _, key := range slices.Sorted(maps.Keys(envoyVariables)) {

@@ -12,6 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 )
 
@@ -39,7 +40,7 @@ func TestChangesOfRoutesAndPoliciesGiveTheSameResultAsNewTranslation(t *testing.
 			if want, all := New(options).work(w.Resources); !reflect.DeepEqual(want, got) || computed >= all {
 				t.Fatalf("seed %d, step %d, %s: a full translation, or (-new +changed):\n%s", seed, step, change, cmp.Diff(want, got))
 			}
-			if status := fmt.Sprint(got.Routes); strings.Contains(status, string(ReasonHostnameConflict)) || strings.Contains(status, "older routes receive the connections") {
+			if status := fmt.Sprint(got.Routes); strings.Contains(status, attachment.ReasonHostnameConflict) || strings.Contains(status, "older routes receive the connections") {
 				conflicts++
 			}
 		}

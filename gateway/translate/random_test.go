@@ -20,6 +20,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -82,7 +83,7 @@ func TestChangesGiveTheSameResultAsNewTranslation(t *testing.T) {
 	}
 	for _, reason := range []gatewayv1.RouteConditionReason{
 		gatewayv1.RouteReasonAccepted, gatewayv1.RouteReasonNoMatchingParent, gatewayv1.RouteReasonNotAllowedByListeners,
-		gatewayv1.RouteReasonNoMatchingListenerHostname, ReasonLimitExceeded, ReasonHostnameConflict,
+		gatewayv1.RouteReasonNoMatchingListenerHostname, ReasonLimitExceeded, attachment.ReasonHostnameConflict,
 	} {
 		if reasons[string(reason)] == 0 {
 			t.Errorf("no route had the reason %s; the test does not show what it should: %v", reason, reasons)

@@ -99,11 +99,6 @@ type Limits struct {
 // ReasonLimitExceeded is the reason in the Accepted condition of a route that exceeds one of the Limits.
 const ReasonLimitExceeded gatewayv1.RouteConditionReason = attachment.ReasonLimitExceeded
 
-// ReasonHostnameConflict is the reason in the Accepted condition of an HTTPRoute or GRPCRoute if an older route of the
-// other kind uses one of its hostnames on the same listener. The specification allows only one of the two kinds per
-// hostname.
-const ReasonHostnameConflict gatewayv1.RouteConditionReason = attachment.ReasonHostnameConflict
-
 // Result contains the configuration and status for the Gateways of this controller's GatewayClasses, and for the routes
 // that refer to them. It shares memory with other Results, so it must not be modified.
 //

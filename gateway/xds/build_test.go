@@ -103,7 +103,7 @@ func TestComplete(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	complete, err := r.Complete()
+	complete, err := r.For(nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,10 +44,6 @@ type Resources struct {
 	variants sync.Map
 }
 
-// Complete returns the Sets for clients without VirtualHostsFeature, in which each RouteConfiguration contains all of
-// its VirtualHosts.
-func (r *Resources) Complete() (map[string]*Set, error) { return r.For(nil) }
-
 // inlineHosts returns a copy of sets in which the VirtualHosts are embedded in their RouteConfigurations.
 func inlineHosts(sets map[string]*Set) (map[string]*Set, error) {
 	hosts := map[string][][]byte{}

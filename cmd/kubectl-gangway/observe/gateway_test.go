@@ -12,6 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -29,11 +30,7 @@ func (s hiddenGateways) Get(ctx context.Context, key client.ObjectKey, obj clien
 
 // The Gateway of many models is in a namespace that their users may not read.
 func TestUnreadableGatewayIsAssumedToExist(t *testing.T) {
-	files, err := observe.Files(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	o, err := observe.New(hiddenGateways{files})
+	o, err := observe.New(hiddenGateways{memoryclient.New(nil)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,8 +53,8 @@ func TestOtherModelsOnTheHostAreFoundWithoutTheGateway(t *testing.T) {
 	other.SetGroupVersionKind(workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.ModelServingKind))
 	other.SetName("other")
 	other.SetUID("other")
-	files, err := observe.Files([]*unstructured.Unstructured{other})
-	if err != nil {
+	files := memoryclient.New(nil)
+	if err := files.Put(other); err != nil {
 		t.Fatal(err)
 	}
 	for name, source := range map[string]observe.Source{"not among the files": files, "forbidden": hiddenGateways{files}} {

@@ -1,13 +1,11 @@
 admin:
   # Only the container itself can use the admin API. The listener below forwards what probes and Prometheus need.
   address: {pipe: {path: /var/lib/gangway/admin.sock}}
-{{- if .InPod}}
 node:
   # The control plane opens listeners for IPv6 if the Pod has such an address.
   metadata: {podIPs: "$(POD_IPS)"}
   # The listeners believe the X-Forwarded headers of these proxies.
   client_features: ["dev.gangway.trusted-hops=$(TRUSTED_HOPS)", "dev.gangway.trusted-ranges=$(TRUSTED_RANGES)"]
-{{- end}}
 layered_runtime:
   layers:
   # With the default of 100, one ordinary regular expression makes Envoy refuse all routes. The control plane has its own limit.
@@ -28,12 +26,8 @@ watchdogs:
 static_resources:
   listeners:
   - name: admin
-    {{- if .InPod}}
     address: {socket_address: {address: "$(POD_IP)", port_value: {{.AdminPort}}}}
     additional_addresses: [{address: {socket_address: {address: 127.0.0.1, port_value: {{.AdminPort}}}}}] # for kubectl port-forward
-    {{- else}}
-    address: {socket_address: {address: 0.0.0.0, port_value: {{.AdminPort}}}}
-    {{- end}}
     filter_chains:
     - filters:
       - name: envoy.filters.network.http_connection_manager

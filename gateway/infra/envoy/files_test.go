@@ -70,7 +70,7 @@ func TestFilesAreValid(t *testing.T) {
 }
 
 func TestBootstrapOfAPodWithIPv6(t *testing.T) {
-	expanded := strings.NewReplacer("$(POD_IP)", "2001:db8::2", "$(POD_IPS)", "2001:db8::2,192.0.2.2").Replace(PodBootstrap("gateway:18080"))
+	expanded := strings.NewReplacer("$(POD_IP)", "2001:db8::2", "$(POD_IPS)", "2001:db8::2,192.0.2.2").Replace(Bootstrap("gateway:18080"))
 	bootstrap := parse(t, expanded, &bootstrapv3.Bootstrap{})
 	if got := bootstrap.GetStaticResources().GetListeners()[0].GetAddress().GetSocketAddress().GetAddress(); got != "2001:db8::2" {
 		t.Errorf("probes are served at %s", got)

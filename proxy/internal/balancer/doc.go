@@ -48,8 +48,6 @@
 //   - Package affinity provides the hashes and tokens that tie a request to a server, and package dataparallel reads
 //     the rank that a request asks for.
 //   - Package prefixsync tells the other proxy Pods which server has received a prompt.
-//   - Package prefix is outside this directory, because a field in the released package proxy/upstream uses its Prompt
-//     type.
 //
 // # Locking
 //

@@ -78,7 +78,7 @@ func TestCircuitBreakerCountsRequestsAcrossChanges(t *testing.T) {
 	c := cluster(routing.Cluster{}, nil, numbered(1)...)
 	open, _ := c.pick(&Delivery{}, 0)
 	c = cluster(routing.Cluster{Balancing: balancing.Settings{MaxInflight: 1}}, c, numbered(2)[1])
-	if _, err := c.Connect(t.Context(), 1); !errors.Is(err, ErrOverloaded) {
+	if _, err := c.Connect(t.Context(), "", 1); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("at the limit: %v", err)
 	}
 	open.release()

@@ -82,7 +82,7 @@ func TestAServerThatRefusesConnectionsHasAnEmptyCache(t *testing.T) {
 	if !isCached(c, prompt) {
 		t.Fatal("the prompt of a peer is not cached")
 	}
-	if _, err := c.Connect(t.Context(), 1); err == nil || isCached(c, prompt) {
+	if _, err := c.Connect(t.Context(), "", 1); err == nil || isCached(c, prompt) {
 		t.Errorf("the prompt is still cached after %v", err)
 	}
 }

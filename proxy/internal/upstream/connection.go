@@ -23,13 +23,8 @@ func (c *Connection) Close() error {
 }
 
 // Connect opens a connection to one of the servers. If that fails, it tries other servers, up to the given total number
-// of attempts.
-func (c *Cluster) Connect(ctx context.Context, attempts int) (*Connection, error) {
-	return c.ConnectClient(ctx, "", attempts)
-}
-
-// ConnectClient is like Connect, but uses the client's address as the key for consistent hashing.
-func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int) (*Connection, error) {
+// of attempts. The client's address is the key for consistent hashing.
+func (c *Cluster) Connect(ctx context.Context, client string, attempts int) (*Connection, error) {
 	d := deliveryFor(client)
 	errs := []error{ErrNoServer}
 	for len(d.tried) < attempts && ctx.Err() == nil {
@@ -55,11 +50,9 @@ func deliveryFor(client string) *Delivery {
 	return &Delivery{request: Request{Affinity: balancer.Affinity{Key: affinity.Hash(client)}}}
 }
 
-// Session returns a UDP socket that is connected to one of the servers.
-func (c *Cluster) Session() (*Connection, error) { return c.ClientSession("") }
-
-// ClientSession is like Session, but uses the client's address as the key for consistent hashing.
-func (c *Cluster) ClientSession(client string) (*Connection, error) {
+// Session returns a UDP socket that is connected to one of the servers. The client's address is the key for consistent
+// hashing.
+func (c *Cluster) Session(client string) (*Connection, error) {
 	a, err := c.pick(deliveryFor(client), 0)
 	if err != nil {
 		return nil, err
