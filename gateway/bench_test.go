@@ -25,6 +25,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/ads"
@@ -37,8 +38,8 @@ var (
 )
 
 // cluster has a Gateway, 1,000 Services with two endpoints each, and a number of HTTPRoutes on these many hosts.
-func cluster(routes, hosts int) *translate.Resources {
-	r := &translate.Resources{
+func cluster(routes, hosts int) *input.Resources {
+	r := &input.Resources{
 		GatewayClasses: []*gatewayv1.GatewayClass{{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: options.ControllerName}}},
 		Gateways: []*gatewayv1.Gateway{{ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace, Name: gateway.Name}, Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
@@ -166,7 +167,7 @@ func newPipeline(b *testing.B) *pipeline {
 }
 
 // apply passes the objects through all stages, until a request gets this status.
-func (p *pipeline) apply(b *testing.B, r *translate.Resources, url string, status int) {
+func (p *pipeline) apply(b *testing.B, r *input.Resources, url string, status int) {
 	b.Helper()
 	p.stage(3)
 	snapshot := p.translator.Translate(ptr.To(*r)).Snapshots[gateway]

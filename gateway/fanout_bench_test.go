@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
@@ -60,7 +61,7 @@ const fleetRoutes = 1000
 // fleet is a control plane with simulated data planes. It is the discovery.Observer.
 type fleet struct {
 	size       int
-	objects    *translate.Resources
+	objects    *input.Resources
 	translator *translate.Translator
 	resources  *xds.Resources
 	store      *store.Store

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs a benchmark of PACKAGE/benchmark_test.go with the code of a release and of this checkout in turn, and prints the
-# ratio of the median CPU times.
+# Runs a benchmark of a release and the same benchmark of this checkout in turn, and prints the ratio of the median CPU
+# times. The benchmark must do the same work on both sides.
 # Usage: hack/bench-release.sh COMMIT PACKAGE BENCHMARK [ROUNDS]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -9,7 +9,6 @@ dir=$(mktemp -d)
 trap 'rm -rf "$dir"' EXIT
 
 git archive --prefix=source/ "$release" | tar -x -C "$dir"
-for file in "$package/benchmark_test.go" internal/testing/cpu_unix.go; do cp "$file" "$dir/source/$file"; done
 go -C "$dir/source" test -vet=off -c -o "$dir/release" "$package"
 go test -vet=off -c -o "$dir/checkout" "$package"
 for ((round = 1; round <= rounds; round++)); do

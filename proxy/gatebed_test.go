@@ -20,13 +20,14 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // host has the objects of the host llm, which the real planner and translation turn into the configuration of a data plane.
 type host struct {
 	t testing.TB
-	translate.Resources
+	input.Resources
 }
 
 func parse[T any](t testing.TB, text string) *T {

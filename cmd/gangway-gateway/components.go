@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/status"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/kube/watchscope"
 )
@@ -70,7 +71,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		SettleMax:   o.SettleMax.Duration,
 		Store:       configurations,
 		OnResult:    writer.Publish,
-		OnPublish: func(r *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
+		OnPublish: func(r *input.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
 			loads.Publish(r, result)
 			api.Publish(r, result, published)
 		},

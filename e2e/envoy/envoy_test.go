@@ -16,7 +16,7 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -41,7 +41,7 @@ func TestEnvoyAcceptsAllGatewaysOfTheTestData(t *testing.T) {
 	d := start(t, trusted{hops: "1", ranges: "127.0.0.0/8"})
 	server := netip.MustParseAddrPort(listen(t, echo("any")))
 	accepted := 0
-	check := func(file string, r *translate.Resources) {
+	check := func(file string, r *input.Resources) {
 		for name, s := range translateForEnvoy(r).Snapshots {
 			// Health checks must not reach the addresses of the test data.
 			for i := range s.Endpoints {
@@ -67,7 +67,7 @@ func TestEnvoyAcceptsAllGatewaysOfTheTestData(t *testing.T) {
 	t.Logf("Envoy has accepted %d Gateways", accepted)
 }
 
-func attachRoutes(r *translate.Resources) {
+func attachRoutes(r *input.Resources) {
 	parents := []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway.Name)}}
 	for _, route := range r.HTTPRoutes {
 		route.Spec.ParentRefs = parents

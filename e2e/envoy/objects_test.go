@@ -15,6 +15,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
@@ -34,9 +35,9 @@ func readFile(t *testing.T, name string) string {
 }
 
 // read returns the objects of texts in YAML, and those that all tests of the translation have.
-func read(t *testing.T, texts ...string) *translate.Resources {
+func read(t *testing.T, texts ...string) *input.Resources {
 	t.Helper()
-	r := &translate.Resources{Plugins: map[types.NamespacedName]*policies.Plugin{}}
+	r := &input.Resources{Plugins: map[types.NamespacedName]*policies.Plugin{}}
 	for _, text := range append(texts, readFile(t, testdata+"cluster.yaml")) {
 		for document := range strings.SplitSeq(text, "\n---\n") {
 			object, _, err := decoder.Decode([]byte(document), nil, nil)
@@ -53,7 +54,7 @@ func read(t *testing.T, texts ...string) *translate.Resources {
 	return r
 }
 
-func add(r *translate.Resources, o metav1.Object) {
+func add(r *input.Resources, o metav1.Object) {
 	for _, list := range reflect.ValueOf(r).Elem().Fields() {
 		if list.Type() == reflect.SliceOf(reflect.TypeOf(o)) {
 			list.Set(reflect.Append(list, reflect.ValueOf(o)))
@@ -63,7 +64,7 @@ func add(r *translate.Resources, o metav1.Object) {
 	r.Policies = append(r.Policies, o)
 }
 
-func translateForEnvoy(r *translate.Resources) *translate.Result {
+func translateForEnvoy(r *input.Resources) *translate.Result {
 	r.Parameters = map[types.NamespacedName]map[string]string{}
 	for _, g := range r.Gateways {
 		r.Parameters[client.ObjectKeyFromObject(g)] = map[string]string{"proxy": "envoy"}
@@ -71,7 +72,7 @@ func translateForEnvoy(r *translate.Resources) *translate.Result {
 	return translateAsIs(r)
 }
 
-func translateAsIs(r *translate.Resources) *translate.Result {
+func translateAsIs(r *input.Resources) *translate.Result {
 	return translate.New(translate.Options{ControllerName: "gangway.example/gateway"}).Translate(r)
 }
 

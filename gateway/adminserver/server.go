@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/gateway/internal/admin"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
@@ -61,7 +62,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 
 // Publish gives the admin API the inputs and results of the latest translation. It is the OnPublish callback of the
 // configuration source.
-func (s *Server) Publish(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
+func (s *Server) Publish(objects *input.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
 	s.api.Publish(objects, result, published)
 }
 

@@ -23,6 +23,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
@@ -182,7 +183,7 @@ func (c *cluster) runControlPlane(models []*world) {
 	c.publishEndpoints(models)
 	cached := &c.controlPlane.store
 	c.controlPlane.follow(c.store, func(client.Object) bool { return true })
-	c.translation = c.translator.Translate(&translate.Resources{
+	c.translation = c.translator.Translate(&input.Resources{
 		GatewayClasses: all[*gatewayv1.GatewayClass](cached), Gateways: all[*gatewayv1.Gateway](cached), HTTPRoutes: all[*gatewayv1.HTTPRoute](cached),
 		Services: all[*corev1.Service](cached), EndpointSlices: all[*discoveryv1.EndpointSlice](cached), Pods: all[*corev1.Pod](cached),
 		ModelServings: all[*workloadv1alpha1.ModelServing](cached), VLLMServices: all[*aiinfrav1alpha1.VLLMService](cached),

@@ -8,7 +8,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/infra"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
@@ -46,7 +46,7 @@ func auditTarget(class parsedClass, g *gatewayv1.Gateway, configMaps map[types.N
 
 // auditReferences returns the Secrets that contain the headers for audit log endpoints, and remembers them for
 // usedByAuditLog.
-func (s *Source) auditReferences(r *translate.Resources) (references []reference) {
+func (s *Source) auditReferences(r *input.Resources) (references []reference) {
 	keys := sets.New[string]()
 	for gateway, values := range r.Parameters {
 		if target := auditlog.DecodeTarget(values[auditlog.TargetParameter]); target.Secret != "" {

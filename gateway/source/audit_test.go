@@ -12,7 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
@@ -82,7 +82,7 @@ func TestAMistypedKeyStillAsksForAnAuditLog(t *testing.T) {
 	g := gateway("llm", http)
 	for key, want := range map[string]bool{"auditLogEndpont": true, "AuditLogEndpoint": true, "replicsa": false} {
 		ofClass := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "class"}, Data: map[string]string{key: "https://a"}}
-		r := &translate.Resources{GatewayClasses: []*gatewayv1.GatewayClass{own}, Gateways: []*gatewayv1.Gateway{g}, ConfigMaps: []*corev1.ConfigMap{ofClass}}
+		r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{own}, Gateways: []*gatewayv1.Gateway{g}, ConfigMaps: []*corev1.ConfigMap{ofClass}}
 		encoded := parameters(r, "default")[client.ObjectKeyFromObject(g)][auditlog.TargetParameter]
 		if target := auditlog.DecodeTarget(encoded); encoded == "" || target != (auditlog.Target{IsMistyped: want}) {
 			t.Errorf("%s: the target is %q", key, encoded)

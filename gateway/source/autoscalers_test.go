@@ -11,6 +11,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -19,7 +20,7 @@ func TestAutoscaledModelsAreFollowed(t *testing.T) {
 	var last atomic.Value
 	last.Store([]string{})
 	f := newFixture(t, server, func(o *Options) {
-		o.OnPublish = func(r *translate.Resources, _ *translate.Result, _ map[types.NamespacedName]*xds.Resources) {
+		o.OnPublish = func(r *input.Resources, _ *translate.Result, _ map[types.NamespacedName]*xds.Resources) {
 			last.Store(sets.List(r.AutoscaledModels))
 		}
 	})

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -39,7 +39,7 @@ func (k *cacheKey) reference() reference { return reference{"Secret", k.name} }
 // addTo sets r.CacheKey if any policy isolates caches. It must be called after the Secrets were read. It does not
 // return an error, because other changes, such as a revoked API key, must not wait for this Secret. Without a key, only
 // the routes that need the key fail closed.
-func (k *cacheKey) addTo(ctx context.Context, r *translate.Resources) {
+func (k *cacheKey) addTo(ctx context.Context, r *input.Resources) {
 	if !slices.ContainsFunc(r.Policies, isolatesCaches) {
 		return
 	}

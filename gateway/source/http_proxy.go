@@ -9,7 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/egress"
 )
 
@@ -28,7 +28,7 @@ func (s *Source) usedByProxy(key string) bool {
 
 // addHTTPProxy sets r.HTTPProxy to the outbound HTTP proxy's settings. It must be called after the Secrets and
 // ConfigMaps were read.
-func (s *Source) addHTTPProxy(ctx context.Context, r *translate.Resources) {
+func (s *Source) addHTTPProxy(ctx context.Context, r *input.Resources) {
 	ofSecret, ofConfigMap := s.proxyReferences()
 	var secret *corev1.Secret
 	if i := slices.IndexFunc(r.Secrets, func(o *corev1.Secret) bool { return client.ObjectKeyFromObject(o) == ofSecret.NamespacedName }); i >= 0 {

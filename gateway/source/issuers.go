@@ -12,6 +12,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/issuers"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
 )
@@ -23,7 +24,7 @@ func (s *Source) RefreshKeySet(ctx context.Context, gateway types.NamespacedName
 }
 
 // keySetIDs returns the key set IDs of the OIDC issuers in all TokenPolicies.
-func keySetIDs(r *translate.Resources) sets.Set[string] {
+func keySetIDs(r *input.Resources) sets.Set[string] {
 	ids := sets.New[string]()
 	for _, o := range r.Policies {
 		if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok {
@@ -36,7 +37,7 @@ func keySetIDs(r *translate.Resources) sets.Set[string] {
 }
 
 // keySets returns the issuers' key sets by ID, as package issuers has stored them in ConfigMaps.
-func (s *Source) keySets(r *translate.Resources) map[string]policies.KeySet {
+func (s *Source) keySets(r *input.Resources) map[string]policies.KeySet {
 	all := map[string]policies.KeySet{}
 	for _, c := range r.ConfigMaps {
 		if id, isRecord := s.issuers.IDOf(c); isRecord {
@@ -48,7 +49,7 @@ func (s *Source) keySets(r *translate.Resources) map[string]policies.KeySet {
 
 // wantedIssuers returns the OIDC issuers of the policies that are in effect on a Gateway, by key set ID. Other policies
 // cannot make the control plane fetch anything.
-func (s *Source) wantedIssuers(r *translate.Resources, result *translate.Result, clusterRanges []netip.Prefix) map[string]*issuers.DesiredIssuer {
+func (s *Source) wantedIssuers(r *input.Resources, result *translate.Result, clusterRanges []netip.Prefix) map[string]*issuers.DesiredIssuer {
 	wanted := map[string]*issuers.DesiredIssuer{}
 	for _, class := range r.GatewayClasses {
 		for _, g := range r.Gateways {

@@ -8,7 +8,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/infra"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
 
@@ -31,7 +31,7 @@ func parametersOf(o client.Object) types.NamespacedName {
 // parameters returns each Gateway's parameters: its class's parameters, overridden by its own where the class allows
 // that. An invalid parameter does not affect the other parameters, because the proxy Pods keep running. Package
 // gateway/infra reports the mistake.
-func parameters(r *translate.Resources, controlPlaneNamespace string) map[types.NamespacedName]map[string]string {
+func parameters(r *input.Resources, controlPlaneNamespace string) map[types.NamespacedName]map[string]string {
 	data := make(map[types.NamespacedName]map[string]string, len(r.ConfigMaps))
 	for _, c := range r.ConfigMaps {
 		data[client.ObjectKeyFromObject(c)] = c.Data

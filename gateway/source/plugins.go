@@ -12,14 +12,14 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/infra"
 	"github.com/gangway-serving/gangway/gateway/internal/wasmfetch"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // pluginRequests returns a fetch request for each WasmPlugin whose namespace a Gateway allows. Other namespaces cannot
 // make the control plane fetch or run anything.
-func (s *Source) pluginRequests(r *translate.Resources) []wasmfetch.Request {
+func (s *Source) pluginRequests(r *input.Resources) []wasmfetch.Request {
 	var requests []wasmfetch.Request
 	for _, o := range r.Policies {
 		p, ok := o.(*gangwayv1alpha1.WasmPlugin)
@@ -46,7 +46,7 @@ func (s *Source) pluginRequests(r *translate.Resources) []wasmfetch.Request {
 	return requests
 }
 
-func allowsPlugins(r *translate.Resources, class *gatewayv1.GatewayClass, namespace string) bool {
+func allowsPlugins(r *input.Resources, class *gatewayv1.GatewayClass, namespace string) bool {
 	return slices.ContainsFunc(r.Gateways, func(g *gatewayv1.Gateway) bool {
 		return string(g.Spec.GatewayClassName) == class.Name &&
 			policies.AllowsPlugins(g.Namespace, r.Parameters[client.ObjectKeyFromObject(g)][policies.PluginNamespaces], namespace)
@@ -55,7 +55,7 @@ func allowsPlugins(r *translate.Resources, class *gatewayv1.GatewayClass, namesp
 
 // privateRanges returns the private address ranges that a GatewayClass allows (allowedPrivateRanges). It ignores the
 // parameters of Gateways, because a Gateway's author must not decide what the control plane can reach.
-func (s *Source) privateRanges(r *translate.Resources, class *gatewayv1.GatewayClass) []netip.Prefix {
+func (s *Source) privateRanges(r *input.Resources, class *gatewayv1.GatewayClass) []netip.Prefix {
 	c := findConfigMap(r, parametersOf(class))
 	if c == nil || c.Namespace != s.options.Namespace {
 		return nil
@@ -65,7 +65,7 @@ func (s *Source) privateRanges(r *translate.Resources, class *gatewayv1.GatewayC
 	return egress.ParseRanges(parsed.Settings[key])
 }
 
-func findConfigMap(r *translate.Resources, name types.NamespacedName) *corev1.ConfigMap {
+func findConfigMap(r *input.Resources, name types.NamespacedName) *corev1.ConfigMap {
 	for _, c := range r.ConfigMaps {
 		if client.ObjectKeyFromObject(c) == name {
 			return c

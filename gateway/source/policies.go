@@ -6,7 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -27,7 +27,7 @@ func policyChanged(before, now client.Object) bool {
 
 // addPolicies adds all policies to r. It must be called after the routes were read, so that a route is never translated
 // without a policy that arrived before the route.
-func (s *Source) addPolicies(r *translate.Resources) {
+func (s *Source) addPolicies(r *input.Resources) {
 	for _, k := range s.policyKinds {
 		for _, o := range k.objects() {
 			if p, ok := o.(*gatewayv1.BackendTLSPolicy); ok {

@@ -16,7 +16,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 )
@@ -90,7 +90,7 @@ func TestGatewayChangesOnlyTheParametersThatItsClassAllows(t *testing.T) {
 	c, g := class(), gateway("llm")
 	c.Spec.ParametersRef = &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "class", Namespace: new(gatewayv1.Namespace("system"))}
 	g.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "own"}}
-	r := &translate.Resources{GatewayClasses: []*gatewayv1.GatewayClass{c}, Gateways: []*gatewayv1.Gateway{g}, ConfigMaps: []*corev1.ConfigMap{
+	r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{c}, Gateways: []*gatewayv1.Gateway{g}, ConfigMaps: []*corev1.ConfigMap{
 		{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "class"}, Data: map[string]string{"proxy": "envoy\n", "replicas": "many"}},
 		{ObjectMeta: metav1.ObjectMeta{Name: "own"}, Data: map[string]string{"proxy": "gangway", "replicas": "3"}},
 	}}

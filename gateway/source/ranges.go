@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/egress"
 )
 
@@ -34,7 +34,7 @@ func newServiceCIDRs(s *Source) (*kind[*networkingv1.ServiceCIDR], error) {
 // addClusterRanges adds the cluster's own public address ranges to each Gateway's clusterRanges parameter, and returns
 // the ranges of all Gateways. It does nothing if no policy has a user-supplied URL, because there is then nothing to
 // check against the ranges.
-func (s *Source) addClusterRanges(r *translate.Resources) []netip.Prefix {
+func (s *Source) addClusterRanges(r *input.Resources) []netip.Prefix {
 	if !slices.ContainsFunc(r.Policies, hasURL) {
 		return nil
 	}
@@ -69,7 +69,7 @@ func hasURL(policy metav1.Object) bool {
 // Services and of the models' Pods, because a cluster may have no ServiceCIDRs, and its network plugin may ignore
 // podCIDRs. EndpointSlices and externalIPs are ignored, because a team could use them to claim the address of another
 // team's provider.
-func reportedRanges(r *translate.Resources, cidrs []*networkingv1.ServiceCIDR, nodes []*corev1.Node) []netip.Prefix {
+func reportedRanges(r *input.Resources, cidrs []*networkingv1.ServiceCIDR, nodes []*corev1.Node) []netip.Prefix {
 	var found []string
 	for _, c := range cidrs {
 		found = append(found, c.Spec.CIDRs...)

@@ -17,6 +17,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/egress"
 )
 
@@ -88,7 +89,7 @@ func rangesAndProblem(r *translate.Result, namespace string) (ranges, problem st
 }
 
 func TestSingleAddressesStandInForRanges(t *testing.T) {
-	r := &translate.Resources{
+	r := &input.Resources{
 		Services: []*corev1.Service{
 			{Spec: corev1.ServiceSpec{ClusterIPs: []string{"34.118.224.7", "fd00::7"}, ExternalIPs: []string{"1.2.3.4"}}},
 			{Spec: corev1.ServiceSpec{ClusterIPs: []string{corev1.ClusterIPNone}}},

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 )
 
 // referenced provides the Secrets or ConfigMaps that other objects refer to. The informer watches only metadata, so the
@@ -76,7 +76,7 @@ func sameConfigMap(a, b *corev1.ConfigMap) bool {
 
 // references returns the Secrets and ConfigMaps that are referenced by this controller's GatewayClasses, by their
 // Gateways and ListenerSets, and by policies.
-func (s *Source) references(r *translate.Resources) sets.Set[reference] {
+func (s *Source) references(r *input.Resources) sets.Set[reference] {
 	ourClasses, ours := sets.New[gatewayv1.ObjectName](), sets.New[types.NamespacedName]()
 	references := sets.New[reference]()
 	for _, class := range r.GatewayClasses {

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 )
 
 // wholeGateway is a Gateway together with information from fields that its Go type lacks. It is empty if the Gateway
@@ -27,7 +27,7 @@ type wholeGateway struct {
 // addFrontendValidations records which listeners set tls.frontendValidation, a field that the Gateway's Go type lacks.
 // To see that field, it reads a Gateway from the API server in unstructured form. It does so only for this controller's
 // Gateways with certificates, and once for each pointer that the informer returns.
-func (s *Source) addFrontendValidations(ctx context.Context, r *translate.Resources) error {
+func (s *Source) addFrontendValidations(ctx context.Context, r *input.Resources) error {
 	cached, current := r.Gateways, sets.New(r.Gateways...)
 	maps.DeleteFunc(s.wholeGateways, func(g *gatewayv1.Gateway, _ wholeGateway) bool { return !current.Has(g) })
 	r.Gateways, r.FrontendValidations = make([]*gatewayv1.Gateway, 0, len(cached)), map[*gatewayv1.Gateway][]gatewayv1.SectionName{}

@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/gateway/httpproxy"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -59,7 +60,7 @@ type Options struct {
 	// OnPublish is optional. It is called after each translation with the input objects, the result and the xDS
 	// resources that the proxy Pods receive. It is called before OnResult, because the status updates that OnResult
 	// triggers read the model loads that OnPublish updates.
-	OnPublish func(*translate.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources)
+	OnPublish func(*input.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources)
 }
 
 // Source watches the objects that configure Gateways and publishes their translation. It is a controller-runtime
@@ -214,7 +215,7 @@ func (s *Source) Start(ctx context.Context) error {
 }
 
 func (s *Source) build(ctx context.Context) error {
-	r := &translate.Resources{
+	r := &input.Resources{
 		GatewayClasses:  s.gatewayClasses.objects(),
 		Gateways:        s.gateways.objects(),
 		ListenerSets:    s.listenerSets.objects(),

@@ -28,6 +28,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -415,7 +416,7 @@ func TestChangesWithoutEffectAreNotTranslated(t *testing.T) {
 func TestOnPublishPrecedesOnResult(t *testing.T) {
 	var published *translate.Result
 	f := newFixture(t, server, func(o *Options) {
-		o.OnPublish = func(_ *translate.Resources, result *translate.Result, _ map[types.NamespacedName]*xds.Resources) {
+		o.OnPublish = func(_ *input.Resources, result *translate.Result, _ map[types.NamespacedName]*xds.Resources) {
 			published = result
 		}
 		forward := o.OnResult

@@ -27,6 +27,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/gateway/status"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -165,7 +166,7 @@ func (b *bed) publish() string {
 	return b.translate(b.read())
 }
 
-func (b *bed) read() *translate.Resources {
+func (b *bed) read() *input.Resources {
 	b.Helper()
 	gateways, listenerSets, routes := &gatewayv1.GatewayList{}, &gatewayv1.ListenerSetList{}, &gatewayv1.HTTPRouteList{}
 	services, secrets := &corev1.ServiceList{}, &corev1.SecretList{}
@@ -174,14 +175,14 @@ func (b *bed) read() *translate.Resources {
 			b.Fatal(err)
 		}
 	}
-	return &translate.Resources{
+	return &input.Resources{
 		GatewayClasses: []*gatewayv1.GatewayClass{b.class},
 		Gateways:       pointers(gateways.Items), ListenerSets: pointers(listenerSets.Items), HTTPRoutes: pointers(routes.Items),
 		Services: pointers(services.Items), Secrets: pointers(secrets.Items),
 	}
 }
 
-func (b *bed) translate(r *translate.Resources) string {
+func (b *bed) translate(r *input.Resources) string {
 	b.Helper()
 	result := translate.New(translate.Options{ControllerName: b.controller}).Translate(r)
 	versions := map[types.NamespacedName]string{}

@@ -26,6 +26,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -248,7 +249,7 @@ func (w *world) translated() *translate.Result {
 	if w.result != nil {
 		return w.result
 	}
-	r := &translate.Resources{GatewayClasses: classes, Gateways: []*gatewayv1.Gateway{w.gateway}, HTTPRoutes: slices.Clone(w.written), Policies: w.policies}
+	r := &input.Resources{GatewayClasses: classes, Gateways: []*gatewayv1.Gateway{w.gateway}, HTTPRoutes: slices.Clone(w.written), Policies: w.policies}
 	r.Secrets = w.secrets
 	for _, m := range w.models {
 		r.ModelServings, r.VLLMServices = appendSet(r.ModelServings, m.ms), appendSet(r.VLLMServices, m.v)

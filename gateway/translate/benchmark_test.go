@@ -14,11 +14,10 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
-
-// These benchmarks use only released names, so that hack/bench-release.sh can run them with the code of a release.
 
 const routes, services = 5000, 1000
 
@@ -55,7 +54,7 @@ func BenchmarkOneChangedEndpointSliceOfAModel(b *testing.B) {
 	changeEndpointSlice(b, withModels(newCluster()))
 }
 
-func changeEndpointSlice(b *testing.B, before *translate.Resources) {
+func changeEndpointSlice(b *testing.B, before *input.Resources) {
 	after := *before
 	changed := before.EndpointSlices[services/2].DeepCopy()
 	changed.Endpoints = changed.Endpoints[1:]
@@ -64,10 +63,10 @@ func changeEndpointSlice(b *testing.B, before *translate.Resources) {
 	alternate(b, before, &after)
 }
 
-func alternate(b *testing.B, first, second *translate.Resources) {
+func alternate(b *testing.B, first, second *input.Resources) {
 	translator := translate.New(options)
 	translator.Translate(first)
-	states := []*translate.Resources{second, first}
+	states := []*input.Resources{second, first}
 	measure(b, func(i int) { translator.Translate(states[i%2]) })
 }
 
@@ -81,11 +80,11 @@ func measure(b *testing.B, run func(int)) {
 }
 
 // newCluster has one Gateway, HTTPRoutes with a host and two rules each, and Services with two endpoints each.
-func newCluster() *translate.Resources {
+func newCluster() *input.Resources {
 	class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: options.ControllerName}}
 	gateway := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "gateway"}}
 	gateway.Spec.GatewayClassName, gateway.Spec.Listeners = "gangway", []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}}
-	r := &translate.Resources{GatewayClasses: []*gatewayv1.GatewayClass{class}, Gateways: []*gatewayv1.Gateway{gateway}}
+	r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{class}, Gateways: []*gatewayv1.Gateway{gateway}}
 	for i := range services {
 		meta := metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("service-", i)}
 		r.Services = append(r.Services, &corev1.Service{ObjectMeta: meta, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}})
@@ -103,7 +102,7 @@ func newCluster() *translate.Resources {
 }
 
 // withModels gives each Service to a VLLMService, whose Pods are the endpoints.
-func withModels(r *translate.Resources) *translate.Resources {
+func withModels(r *input.Resources) *input.Resources {
 	for i, service := range r.Services {
 		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: service.ObjectMeta, Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai", ModelPath: "org/model", ModelName: service.Name, Port: 80,

@@ -10,12 +10,13 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
 )
 
 // checkOnlyWithEnvoy checks that the status has a text if the Gateway runs Envoy, and only then.
-func checkOnlyWithEnvoy(t *testing.T, r *Resources, want string) {
+func checkOnlyWithEnvoy(t *testing.T, r *input.Resources, want string) {
 	t.Helper()
 	translator := New(Options{ControllerName: controllerName})
 	for _, envoy := range []bool{false, true} {
@@ -70,7 +71,7 @@ func TestEnvoyGetsOnlyTheUnicodeClassesOfRE2(t *testing.T) {
 }
 
 func TestServiceAndMethodAreCheckedAsOneExpression(t *testing.T) {
-	matching := func(service, method string) *Resources {
+	matching := func(service, method string) *input.Resources {
 		r := largeCluster(1, 1)
 		match := &gatewayv1.GRPCMethodMatch{Type: new(gatewayv1.GRPCMethodMatchRegularExpression), Service: &service, Method: &method}
 		r.GRPCRoutes = []*gatewayv1.GRPCRoute{{ObjectMeta: r.HTTPRoutes[0].ObjectMeta, Spec: gatewayv1.GRPCRouteSpec{

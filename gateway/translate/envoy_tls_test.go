@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -45,7 +46,7 @@ func TestCertificatesForEnvoy(t *testing.T) {
 	gangwaytesting.Golden(t, "testdata/certificates/envoy.txt", []byte(golden.String()))
 }
 
-func resourcesWithCertificate(t *testing.T, file string) *Resources {
+func resourcesWithCertificate(t *testing.T, file string) *input.Resources {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
@@ -39,7 +40,7 @@ var notForTranslation = sets.New(
 // API fails here until its fields are translated or reported.
 func TestEachFieldIsTranslatedOrUnsupported(t *testing.T) {
 	open, unsupported := sets.New[string](), unsupportedFields(t)
-	for list := range reflect.TypeFor[Resources]().Fields() {
+	for list := range reflect.TypeFor[input.Resources]().Fields() {
 		if list.Type.Kind() != reflect.Slice {
 			continue
 		}
@@ -146,7 +147,7 @@ func visitFields(v reflect.Value, visit func(string, reflect.Value)) {
 		for i := range v.Len() {
 			visitFields(v.Index(i), visit)
 		}
-	case isOfGatewayAPI(v.Type()) || v.Type() == reflect.TypeFor[Resources]():
+	case isOfGatewayAPI(v.Type()) || v.Type() == reflect.TypeFor[input.Resources]():
 		for f, value := range v.Fields() {
 			visit(v.Type().Name()+"."+f.Name, value)
 			visitFields(value, visit)
@@ -171,7 +172,7 @@ func someValue(t reflect.Type) reflect.Value {
 }
 
 // configuration returns what data planes get, and the rules of routes without a Gateway.
-func configuration(t *testing.T, r *Resources) string {
+func configuration(t *testing.T, r *input.Resources) string {
 	t.Helper()
 	all := map[string]any{}
 	translator := New(Options{ControllerName: controllerName})
@@ -179,7 +180,7 @@ func configuration(t *testing.T, r *Resources) string {
 	for name, s := range translator.Translate(r).Snapshots {
 		all[name.String()] = s
 	}
-	for i, name := range translatetest.RouteNames((*objectindex.Objects)(r)) {
+	for i, name := range translatetest.RouteNames(r) {
 		var rules []*ir.Route
 		for _, rule := range routes.Read(translator.cluster, allBackends, name).Rules {
 			rules = append(rules, rule.Route)

@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
@@ -23,16 +24,16 @@ func TestWhichDataPlanesGetTheHTTPProxy(t *testing.T) {
 	ofEarlierRelease := []string{feature + aiservice.Filter}
 	current := append(slices.Clip(ofEarlierRelease), feature+egress.ProxyFilter, feature+egress.LoginFilter)
 	for name, c := range map[string]struct {
-		change                       func(*Resources)
+		change                       func(*input.Resources)
 		features                     []string
 		provider, proxy, hasPassword bool
 	}{
-		"a listed namespace": {func(*Resources) {}, current, true, true, true},
-		"another namespace":  {func(r *Resources) { r.HTTPProxy = proxyFor("other") }, current, true, true, false},
-		"no proxy":           {func(r *Resources) { r.HTTPProxy = egress.Proxy{} }, current, true, false, false},
-		"no provider":        {func(r *Resources) { r.Policies = nil }, current, false, false, false},
-		"an earlier release": {func(*Resources) {}, ofEarlierRelease, true, false, false},
-		"Envoy": {func(r *Resources) {
+		"a listed namespace": {func(*input.Resources) {}, current, true, true, true},
+		"another namespace":  {func(r *input.Resources) { r.HTTPProxy = proxyFor("other") }, current, true, true, false},
+		"no proxy":           {func(r *input.Resources) { r.HTTPProxy = egress.Proxy{} }, current, true, false, false},
+		"no provider":        {func(r *input.Resources) { r.Policies = nil }, current, false, false, false},
+		"an earlier release": {func(*input.Resources) {}, ofEarlierRelease, true, false, false},
+		"Envoy": {func(r *input.Resources) {
 			r.Parameters = map[types.NamespacedName]map[string]string{gateway: {"proxy": "envoy"}}
 		}, []string{xds.EnvoyFeature}, false, false, false},
 	} {

@@ -8,10 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 )
 
 // addListenerSets adds ListenerSets with 10 listeners for HTTPS each to a Gateway.
-func addListenerSets(r *Resources, gateway gatewayv1.ObjectName, count int) {
+func addListenerSets(r *input.Resources, gateway gatewayv1.ObjectName, count int) {
 	for i := range count {
 		s := &gatewayv1.ListenerSet{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("set-", i)}}
 		s.Spec.ParentRef.Name = gateway

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
@@ -93,7 +94,7 @@ func TestChangesOfAnAIServiceReachItsRoutes(t *testing.T) {
 	shared.Policies = append(slices.Clone(deleted.Policies), s)
 	options := Options{ControllerName: controllerName}
 	translator := New(options)
-	for i, r := range []*Resources{&deleted, base, &shared, base, &deleted} {
+	for i, r := range []*input.Resources{&deleted, base, &shared, base, &deleted} {
 		if got, want := describe(t, translator.Translate(r)), describe(t, New(options).Translate(r)); !slices.Equal(got, want) {
 			t.Errorf("step %d: got\n%s\nwant\n%s", i, got, want)
 		}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
@@ -75,8 +76,8 @@ func TestTheStatusNamesTheCachesThatAreNotIsolated(t *testing.T) {
 }
 
 // isolated returns the objects of a Gateway with one route and a policy with cacheIsolation.
-func isolated(t *testing.T) *Resources {
-	r := (*Resources)(translatetest.Parse(t, translatetest.Gateway("name: a, port: 80, protocol: HTTP"), translatetest.Service("plain"),
+func isolated(t *testing.T) *input.Resources {
+	r := (*input.Resources)(translatetest.Parse(t, translatetest.Gateway("name: a, port: 80, protocol: HTTP"), translatetest.Service("plain"),
 		translatetest.Route("HTTPRoute", "plain", "plain"), tokenPolicyOn("Gateway, name: gateway", "tested", "cacheIsolation: User")))
 	r.CacheKey = testCacheKey
 	return r
@@ -84,10 +85,10 @@ func isolated(t *testing.T) *Resources {
 
 func TestARouteIsClosedWhereCachesCannotBeIsolated(t *testing.T) {
 	gateway := types.NamespacedName{Namespace: "demo", Name: "gateway"}
-	for want, change := range map[string]func(*Resources){
-		"True: The TokenPolicy is accepted. The Gateway sets a cache_salt for each user. Audio ": func(*Resources) {},
-		"False: spec.cacheIsolation: the Secret gangway-gateway-cache-key":                       func(r *Resources) { r.CacheKey = []byte("short") },
-		"False: The Gateway runs Envoy": func(r *Resources) {
+	for want, change := range map[string]func(*input.Resources){
+		"True: The TokenPolicy is accepted. The Gateway sets a cache_salt for each user. Audio ": func(*input.Resources) {},
+		"False: spec.cacheIsolation: the Secret gangway-gateway-cache-key":                       func(r *input.Resources) { r.CacheKey = []byte("short") },
+		"False: The Gateway runs Envoy": func(r *input.Resources) {
 			r.Parameters = map[types.NamespacedName]map[string]string{gateway: {"proxy": "envoy"}}
 		},
 	} {

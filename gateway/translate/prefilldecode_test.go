@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -20,7 +21,7 @@ import (
 
 // splitModel is the model of a test case without its Pods.
 type splitModel struct {
-	*Resources
+	*input.Resources
 	t          *testing.T
 	translator *Translator
 }

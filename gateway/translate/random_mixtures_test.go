@@ -13,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
@@ -43,7 +44,7 @@ func TestMixturesOfTheTestCasesGiveTheSameResultAsNewTranslation(t *testing.T) {
 	}
 }
 
-func readTestCases(t *testing.T) (cases []*Resources) {
+func readTestCases(t *testing.T) (cases []*input.Resources) {
 	files, err := filepath.Glob("testdata/*.in.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -62,10 +63,10 @@ func readTestCases(t *testing.T) (cases []*Resources) {
 type mixture struct {
 	*randomWorld
 	options Options
-	cases   []*Resources
+	cases   []*input.Resources
 }
 
-func newMixture(t *testing.T, seed uint64, cases []*Resources) *mixture {
+func newMixture(t *testing.T, seed uint64, cases []*input.Resources) *mixture {
 	w := &randomWorld{Rand: rand.New(rand.NewPCG(seed, 2)), Resources: readResources(t, "testdata/cluster.yaml")}
 	m := &mixture{w, Options{ControllerName: controllerName}, cases}
 	if seed%4 == 0 {
@@ -126,7 +127,7 @@ func (m *mixture) changeRouteOnSharedHost() string {
 }
 
 // mixIn puts most objects of a test case in the place of those with the same name, and deletes the others.
-func (m *mixture) mixIn(from *Resources) string {
+func (m *mixture) mixIn(from *input.Resources) string {
 	for field, objects := range reflect.ValueOf(from).Elem().Fields() {
 		if objects.Kind() != reflect.Slice {
 			continue

@@ -20,6 +20,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/xds"
@@ -177,7 +178,7 @@ func encode(t *testing.T, r *Result) string {
 // BenchmarkTranslate has 5,000 HTTPRoutes with two rules each and 1,000 Services with two endpoints each, or 1,000
 // VLLMServices with two Pods each.
 func BenchmarkTranslate(b *testing.B) {
-	resources := func() *Resources { return largeCluster(5000, 1000) }
+	resources := func() *input.Resources { return largeCluster(5000, 1000) }
 	options := Options{ControllerName: controllerName}
 	r := resources()
 	b.Run("new", func(b *testing.B) {
@@ -220,7 +221,7 @@ func BenchmarkTranslate(b *testing.B) {
 }
 
 // useModels replaces the Services by VLLMServices with as many Pods.
-func useModels(r *Resources) {
+func useModels(r *input.Resources) {
 	for _, s := range r.EndpointSlices {
 		r.VLLMServices = append(r.VLLMServices, &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: s.Name}})
 		for i, e := range s.Endpoints {
@@ -244,8 +245,8 @@ func useModels(r *Resources) {
 }
 
 // largeCluster has one Gateway with HTTPRoutes for different hosts.
-func largeCluster(routes, services int) *Resources {
-	r := &Resources{
+func largeCluster(routes, services int) *input.Resources {
+	r := &input.Resources{
 		GatewayClasses: []*gatewayv1.GatewayClass{{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}}},
 		Gateways: []*gatewayv1.Gateway{{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "gateway"}, Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},

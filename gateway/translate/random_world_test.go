@@ -13,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -21,7 +22,7 @@ import (
 // randomWorld changes Resources as informers do: an object that changed is another pointer.
 type randomWorld struct {
 	*rand.Rand
-	*Resources
+	*input.Resources
 	certificate map[string][]byte
 	// connections: most routes are TLSRoutes and TCPRoutes. Otherwise, they seldom have the same listener.
 	connections bool

@@ -18,6 +18,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -29,7 +30,7 @@ import (
 
 // rollout is a model with its own route, and with a route of a user that has the model itself as its backend.
 type rollout struct {
-	*Resources
+	*input.Resources
 	t          *testing.T
 	kind       string
 	translator *Translator

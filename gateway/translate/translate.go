@@ -8,6 +8,7 @@
 package translate
 
 import (
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/aliaspolicycheck"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/assembly"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
@@ -97,7 +98,7 @@ func New(o Options) *Translator {
 
 // Translate returns the Result for r. The Result does not depend on earlier calls: a new Translator would return the
 // same.
-func (t *Translator) Translate(r *Resources) *Result {
-	t.cluster.Update((*objectindex.Objects)(r))
+func (t *Translator) Translate(r *input.Resources) *Result {
+	t.cluster.Update(r)
 	return t.result()
 }

@@ -17,6 +17,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -45,7 +46,7 @@ func must(t *testing.T, err error) {
 // newServer returns a Server for the objects of files, and those that all tests of the translation have.
 func newServer(t *testing.T, o Options, files ...string) *Server {
 	t.Helper()
-	objects := &translate.Resources{}
+	objects := &input.Resources{}
 	for _, file := range append(files, translations+"cluster.yaml") {
 		text, err := os.ReadFile(file)
 		must(t, err)
@@ -72,7 +73,7 @@ func newServer(t *testing.T, o Options, files ...string) *Server {
 	return s
 }
 
-func add(objects *translate.Resources, o metav1.Object) {
+func add(objects *input.Resources, o metav1.Object) {
 	for _, list := range reflect.ValueOf(objects).Elem().Fields() {
 		if list.Type() == reflect.SliceOf(reflect.TypeOf(o)) {
 			list.Set(reflect.Append(list, reflect.ValueOf(o)))
@@ -83,7 +84,7 @@ func add(objects *translate.Resources, o metav1.Object) {
 }
 
 // checkPlugins starts the module of the tests for each WasmPlugin. It logs a rootID that it does not know.
-func checkPlugins(t *testing.T, objects *translate.Resources) {
+func checkPlugins(t *testing.T, objects *input.Resources) {
 	objects.Plugins = map[types.NamespacedName]*policies.Plugin{}
 	for _, o := range objects.Policies {
 		if p, ok := o.(*gangwayv1alpha1.WasmPlugin); ok && p.Spec.RootID != "" {

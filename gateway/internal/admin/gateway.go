@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/redact"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
@@ -32,7 +33,7 @@ type gateway struct {
 	name, version string
 	// namespaces contains the Gateway's own namespace and the namespaces of its routes.
 	namespaces sets.Set[string]
-	objects    *translate.Resources
+	objects    *input.Resources
 	snapshot   *ir.Snapshot
 	table      func() (*routing.Table, error)
 	envoy      bool
@@ -62,7 +63,7 @@ func reference(kind gatewayv1.Kind, namespace *gatewayv1.Namespace, from string,
 }
 
 // newGateways returns the views of the Gateways that this control plane manages, sorted by name.
-func newGateways(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) []*gateway {
+func newGateways(objects *input.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) []*gateway {
 	p := parents{}
 	for _, o := range objects.Gateways {
 		key := client.ObjectKeyFromObject(o)
@@ -92,7 +93,7 @@ func newGateways(objects *translate.Resources, result *translate.Result, publish
 	return gateways
 }
 
-func (p parents) addListenerSets(objects *translate.Resources, result *translate.Result) {
+func (p parents) addListenerSets(objects *input.Resources, result *translate.Result) {
 	for _, o := range slices.SortedFunc(slices.Values(objects.ListenerSets), func(a, b *gatewayv1.ListenerSet) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	}) {

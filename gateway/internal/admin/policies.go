@@ -13,13 +13,14 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-func (p parents) addPolicies(objects *translate.Resources, result *translate.Result) {
+func (p parents) addPolicies(objects *input.Resources, result *translate.Result) {
 	all := slices.Clone(objects.Policies)
 	for _, o := range objects.BackendTLSPolicies {
 		all = append(all, o)

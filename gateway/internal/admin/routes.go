@@ -10,6 +10,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	planroute "github.com/gangway-serving/gangway/plan/route"
 )
@@ -22,7 +23,7 @@ type route struct {
 	rules []string
 }
 
-func (p parents) addRoutes(objects *translate.Resources, result *translate.Result) {
+func (p parents) addRoutes(objects *input.Resources, result *translate.Result) {
 	for _, r := range routesOf(objects) {
 		key := client.ObjectKeyFromObject(r.object)
 		for _, status := range result.Routes[translate.RouteName{Kind: r.Kind, NamespacedName: key}] {
@@ -43,7 +44,7 @@ func (p parents) addRoutes(objects *translate.Resources, result *translate.Resul
 }
 
 // routesOf returns the routes of all kinds, sorted by name.
-func routesOf(objects *translate.Resources) []*route {
+func routesOf(objects *input.Resources) []*route {
 	var all []*route
 	add := func(kind string, o client.Object, hostnames []gatewayv1.Hostname) *route {
 		r := &route{Route: adminapi.Route{Kind: kind, Name: client.ObjectKeyFromObject(o).String()}, object: o}

@@ -32,6 +32,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
@@ -120,7 +121,7 @@ func New(o Options, registry prometheus.Registerer) *Server {
 
 // Publish sets the translation that the API reports on. It is cheap, because the Gateway views are not built until a
 // request arrives.
-func (s *Server) Publish(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
+func (s *Server) Publish(objects *input.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
 	gateways := sync.OnceValue(func() []*gateway { return newGateways(objects, result, published) })
 	s.gateways.Store(&gateways)
 }

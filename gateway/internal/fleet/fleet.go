@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
@@ -44,7 +45,7 @@ func New(dataPlanes, live client.Reader, namespace string, changed func(model st
 }
 
 // Publish updates the View with a translation's result. It must be called after each translation.
-func (v *View) Publish(r *translate.Resources, result *translate.Result) {
+func (v *View) Publish(r *input.Resources, result *translate.Result) {
 	next := newIndex(r, result)
 	last := v.index.Swap(next)
 	if last == nil {

@@ -20,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -106,7 +107,7 @@ func (b *bed) publish() {
 	}
 	owner := metav1.OwnerReference{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: "qwen", Controller: new(true)}
 	owned := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}}
-	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, ModelServings: b.servings, Pods: b.pods, AutoscaledModels: b.autoscaled}, result)
+	b.Publish(&input.Resources{Services: []*corev1.Service{owned}, ModelServings: b.servings, Pods: b.pods, AutoscaledModels: b.autoscaled}, result)
 }
 
 // start adds a data plane without requests.

@@ -15,6 +15,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
@@ -90,7 +91,7 @@ type routedModel struct {
 	hasQueue bool
 }
 
-func newIndex(r *translate.Resources, result *translate.Result) *index {
+func newIndex(r *input.Resources, result *translate.Result) *index {
 	x := &index{models: map[string]*model{}, routed: map[types.NamespacedName]map[string]*routedModel{}, envoy: map[types.NamespacedName]bool{}}
 	x.queued = map[string]string{}
 	owners := map[types.NamespacedName]string{}

@@ -1,7 +1,7 @@
 package fleet
 
 import (
-	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
@@ -12,7 +12,7 @@ import (
 // its Lease. The leader then writes the sum to the model's HTTPRoute.
 
 // addLoadQueries records the models for which the manager has requested a load query.
-func (x *index) addLoadQueries(r *translate.Resources) {
+func (x *index) addLoadQueries(r *input.Resources) {
 	add := func(view modelinfo.View) {
 		asked := podreport.LoadQueryTime(view.Conditions)
 		if asked.IsZero() {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
@@ -17,7 +18,7 @@ import (
 // View can change.
 type Loads interface {
 	demand.Source
-	Publish(*translate.Resources, *translate.Result)
+	Publish(*input.Resources, *translate.Result)
 	Metrics(prometheus.Registerer) manager.RunnableFunc
 	WithAdvice(discovery.Observer) discovery.Observer
 	ShareGPUs(namespaces []string)

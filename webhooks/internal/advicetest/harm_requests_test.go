@@ -23,6 +23,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -39,7 +40,7 @@ func (w *world) models() []string {
 // translate runs the control plane. The snapshot is nil for a Gateway of another implementation.
 func (w *world) translate() (*translate.Result, *ir.Snapshot) {
 	g := get[*gatewayv1.Gateway](w, "gateway")
-	r := &translate.Resources{GatewayClasses: []*gatewayv1.GatewayClass{get[*gatewayv1.GatewayClass](w, "class")}, Gateways: []*gatewayv1.Gateway{g}}
+	r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{get[*gatewayv1.GatewayClass](w, "class")}, Gateways: []*gatewayv1.Gateway{g}}
 	r.HTTPRoutes = appendSet(r.HTTPRoutes, get[*gatewayv1.HTTPRoute](w, "route"))
 	for _, key := range w.models() {
 		d := w.deploy(key)

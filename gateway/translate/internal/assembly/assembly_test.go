@@ -5,6 +5,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
@@ -17,7 +18,7 @@ import (
 )
 
 // newSnapshots returns a function that gives the Snapshot of the Gateway for some objects.
-func newSnapshots() func(*objectindex.Objects) *ir.Snapshot {
+func newSnapshots() func(*input.Resources) *ir.Snapshot {
 	c := objectindex.New()
 	in := Input{Cluster: c, Gateways: listeners.New(c, translatetest.Controller, 0), Backends: backends.New(c)}
 	in.Servers = backendservers.New(c, in.Backends)
@@ -25,7 +26,7 @@ func newSnapshots() func(*objectindex.Objects) *ir.Snapshot {
 	in.Policies = targets.New(targets.Input{Cluster: c, Gateways: in.Gateways, Attachments: in.Attachments})
 	in.Hosts = hosts.New(c, in.Gateways, in.Attachments, in.Policies)
 	a := New(in)
-	return func(objects *objectindex.Objects) *ir.Snapshot {
+	return func(objects *input.Resources) *ir.Snapshot {
 		c.Update(objects)
 		return a.Snapshot(in.Gateways.All.Get(objectindex.NameOf(objects.Gateways[0])))
 	}

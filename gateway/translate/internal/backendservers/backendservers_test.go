@@ -9,13 +9,14 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-func newFinder(objects *objectindex.Objects) (*objectindex.Cluster, *Finder) {
+func newFinder(objects *input.Resources) (*objectindex.Cluster, *Finder) {
 	c := objectindex.New()
 	finder := New(c, backends.New(c))
 	c.Update(objects)

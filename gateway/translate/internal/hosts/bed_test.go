@@ -12,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
@@ -38,7 +39,7 @@ var mockAIService = policy.Kind{
 	Translate: func(*objectindex.Cluster, metav1.Object, types.NamespacedName) policy.Result { return policy.Result{} },
 }
 
-func newBed(objects *objectindex.Objects) *bed {
+func newBed(objects *input.Resources) *bed {
 	c := objectindex.New()
 	gateways, all := listeners.New(c, translatetest.Controller, 0), backends.New(c)
 	attachments := attachment.New(attachment.Input{Cluster: c, Gateways: gateways, Routes: routes.New(c, gateways, all, routes.Limits{})})
@@ -80,7 +81,7 @@ type sample struct {
 }
 
 // objectsOf gets the oldest route first.
-func objectsOf(t *testing.T, samples ...sample) *objectindex.Objects {
+func objectsOf(t *testing.T, samples ...sample) *input.Resources {
 	manifests := []string{
 		translatetest.Gateway("name: http, port: 80, protocol: HTTP, allowedRoutes: {namespaces: {from: All}}", "name: second, port: 81, protocol: HTTP"),
 		translatetest.Service("web"),
@@ -93,7 +94,7 @@ func objectsOf(t *testing.T, samples ...sample) *objectindex.Objects {
 	return translatetest.Parse(t, manifests...)
 }
 
-func onEnvoy(objects *objectindex.Objects) *objectindex.Objects {
+func onEnvoy(objects *input.Resources) *input.Resources {
 	objects.Parameters = map[types.NamespacedName]map[string]string{gatewayName: {"proxy": "envoy"}}
 	return objects
 }

@@ -13,6 +13,7 @@ import (
 	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -24,23 +25,23 @@ type object interface {
 	metav1.Object
 }
 
-func addList[T, K comparable, V any](c *Cluster, to *memo.Table[K, V], entryOf func(T) (K, V), list func(*Objects) []T) {
+func addList[T, K comparable, V any](c *Cluster, to *memo.Table[K, V], entryOf func(T) (K, V), list func(*input.Resources) []T) {
 	replace := memo.FromList(to, entryOf)
-	c.loaders = append(c.loaders, func(o *Objects) { replace(list(o)) })
+	c.loaders = append(c.loaders, func(o *input.Resources) { replace(list(o)) })
 }
 
-func byName[T object](c *Cluster, list func(*Objects) []T) *memo.Table[types.NamespacedName, T] {
+func byName[T object](c *Cluster, list func(*input.Resources) []T) *memo.Table[types.NamespacedName, T] {
 	t := memo.Input[types.NamespacedName, T](c.Graph)
 	addList(c, t, func(o T) (types.NamespacedName, T) { return NameOf(o), o }, list)
 	return t
 }
 
-func addKind[T object](c *Cluster, to *memo.Table[Ref, metav1.Object], kind string, list func(*Objects) []T) {
+func addKind[T object](c *Cluster, to *memo.Table[Ref, metav1.Object], kind string, list func(*input.Resources) []T) {
 	addList(c, to, func(o T) (Ref, metav1.Object) { return Ref{kind, NameOf(o)}, o }, list)
 }
 
 // grouped returns a Table that lists each object under every key that keysOf emits for it.
-func grouped[K comparable, T object](c *Cluster, keysOf func(T, func(K)), list func(*Objects) []T) *memo.Table[K, []T] {
+func grouped[K comparable, T object](c *Cluster, keysOf func(T, func(K)), list func(*input.Resources) []T) *memo.Table[K, []T] {
 	all := memo.Input[T, T](c.Graph)
 	addList(c, all, func(o T) (T, T) { return o, o }, list)
 	return memo.Group(all, compareVersions[T], func(_, o T, put func(K, T)) {
@@ -57,9 +58,9 @@ func compareVersions[T object](a, b T) int {
 	return cmp.Or(cmp.Compare(a.GetResourceVersion(), b.GetResourceVersion()), cmp.Compare(reflect.ValueOf(a).Pointer(), reflect.ValueOf(b).Pointer()))
 }
 
-func fromMap[K comparable, V any](c *Cluster, entries func(*Objects) map[K]V) *memo.Table[K, V] {
+func fromMap[K comparable, V any](c *Cluster, entries func(*input.Resources) map[K]V) *memo.Table[K, V] {
 	t := memo.Input[K, V](c.Graph)
-	c.loaders = append(c.loaders, func(o *Objects) { memo.FromMap(t, entries(o)) })
+	c.loaders = append(c.loaders, func(o *input.Resources) { memo.FromMap(t, entries(o)) })
 	return t
 }
 
@@ -83,7 +84,7 @@ func modelServingOf(r *appsv1.ControllerRevision, put func(types.NamespacedName)
 
 func namespaceOf(g *gatewayv1.ReferenceGrant, put func(string)) { put(g.Namespace) }
 
-func frontendValidationsOf(o *Objects) map[types.NamespacedName][]gatewayv1.SectionName {
+func frontendValidationsOf(o *input.Resources) map[types.NamespacedName][]gatewayv1.SectionName {
 	all := map[types.NamespacedName][]gatewayv1.SectionName{}
 	for _, g := range o.Gateways {
 		if listeners := o.FrontendValidations[g]; len(listeners) > 0 {
@@ -95,7 +96,7 @@ func frontendValidationsOf(o *Objects) map[types.NamespacedName][]gatewayv1.Sect
 
 // parametersOf returns a separate entry for each parameter of each Gateway. The cluster's address ranges change with
 // its nodes, and that must invalidate only the few results that read this parameter.
-func parametersOf(o *Objects) map[parameter]string {
+func parametersOf(o *input.Resources) map[parameter]string {
 	all := map[parameter]string{}
 	for gateway, values := range o.Parameters {
 		for key, value := range values {
@@ -105,7 +106,7 @@ func parametersOf(o *Objects) map[parameter]string {
 	return all
 }
 
-func unhealthyNodesOf(o *Objects) map[string]modelbackends.NodeHealth {
+func unhealthyNodesOf(o *input.Resources) map[string]modelbackends.NodeHealth {
 	all := map[string]modelbackends.NodeHealth{}
 	for _, node := range o.Nodes {
 		if trouble := modelbackends.NodeHealthOf(node); trouble != modelbackends.NodeIsHealthy {
@@ -115,7 +116,7 @@ func unhealthyNodesOf(o *Objects) map[string]modelbackends.NodeHealth {
 	return all
 }
 
-func autoscaledOf(o *Objects) map[string]bool {
+func autoscaledOf(o *input.Resources) map[string]bool {
 	all := make(map[string]bool, len(o.AutoscaledModels))
 	for model := range o.AutoscaledModels {
 		all[model] = true

@@ -15,6 +15,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -62,8 +63,8 @@ type Cluster struct {
 	httpProxy  *memo.Table[struct{}, egress.Proxy]
 	cacheKey   *memo.Table[struct{}, string]
 
-	// loaders contains the functions that each copy one field of Objects into its Table.
-	loaders []func(*Objects)
+	// loaders contains the functions that each copy one field of input.Resources into its Table.
+	loaders []func(*input.Resources)
 }
 
 type parameter struct {
@@ -74,45 +75,45 @@ type parameter struct {
 // New returns an empty Cluster, which Update fills.
 func New() *Cluster {
 	c := &Cluster{Graph: &memo.Graph{}}
-	c.GatewayClasses = byName(c, func(o *Objects) []*gatewayv1.GatewayClass { return o.GatewayClasses })
-	c.Gateways = byName(c, func(o *Objects) []*gatewayv1.Gateway { return o.Gateways })
-	c.ListenerSets = byName(c, func(o *Objects) []*gatewayv1.ListenerSet { return o.ListenerSets })
-	c.Services = byName(c, func(o *Objects) []*corev1.Service { return o.Services })
-	c.ServiceImports = byName(c, func(o *Objects) []*mcsv1alpha1.ServiceImport { return o.ServiceImports })
-	c.InferencePools = byName(c, func(o *Objects) []*inferencev1.InferencePool { return o.InferencePools })
-	c.ModelServings = byName(c, func(o *Objects) []*workloadv1alpha1.ModelServing { return o.ModelServings })
-	c.VLLMServices = byName(c, func(o *Objects) []*aiinfrav1alpha1.VLLMService { return o.VLLMServices })
-	c.Secrets = byName(c, func(o *Objects) []*corev1.Secret { return o.Secrets })
-	c.ConfigMaps = byName(c, func(o *Objects) []*corev1.ConfigMap { return o.ConfigMaps })
-	c.namespaces = byName(c, func(o *Objects) []*corev1.Namespace { return o.Namespaces })
+	c.GatewayClasses = byName(c, func(o *input.Resources) []*gatewayv1.GatewayClass { return o.GatewayClasses })
+	c.Gateways = byName(c, func(o *input.Resources) []*gatewayv1.Gateway { return o.Gateways })
+	c.ListenerSets = byName(c, func(o *input.Resources) []*gatewayv1.ListenerSet { return o.ListenerSets })
+	c.Services = byName(c, func(o *input.Resources) []*corev1.Service { return o.Services })
+	c.ServiceImports = byName(c, func(o *input.Resources) []*mcsv1alpha1.ServiceImport { return o.ServiceImports })
+	c.InferencePools = byName(c, func(o *input.Resources) []*inferencev1.InferencePool { return o.InferencePools })
+	c.ModelServings = byName(c, func(o *input.Resources) []*workloadv1alpha1.ModelServing { return o.ModelServings })
+	c.VLLMServices = byName(c, func(o *input.Resources) []*aiinfrav1alpha1.VLLMService { return o.VLLMServices })
+	c.Secrets = byName(c, func(o *input.Resources) []*corev1.Secret { return o.Secrets })
+	c.ConfigMaps = byName(c, func(o *input.Resources) []*corev1.ConfigMap { return o.ConfigMaps })
+	c.namespaces = byName(c, func(o *input.Resources) []*corev1.Namespace { return o.Namespaces })
 
 	c.Routes, c.Policies = memo.Input[Ref, metav1.Object](c.Graph), memo.Input[Ref, metav1.Object](c.Graph)
-	addKind(c, c.Routes, HTTPRoute, func(o *Objects) []*gatewayv1.HTTPRoute { return o.HTTPRoutes })
-	addKind(c, c.Routes, GRPCRoute, func(o *Objects) []*gatewayv1.GRPCRoute { return o.GRPCRoutes })
-	addKind(c, c.Routes, TLSRoute, func(o *Objects) []*gatewayv1.TLSRoute { return o.TLSRoutes })
-	addKind(c, c.Routes, TCPRoute, func(o *Objects) []*gatewayv1.TCPRoute { return o.TCPRoutes })
-	addKind(c, c.Routes, UDPRoute, func(o *Objects) []*gatewayv1.UDPRoute { return o.UDPRoutes })
-	addKind(c, c.Policies, policies.BackendTLSPolicy, func(o *Objects) []*gatewayv1.BackendTLSPolicy { return o.BackendTLSPolicies })
-	addList(c, c.Policies, policyEntry, func(o *Objects) []metav1.Object { return o.Policies })
+	addKind(c, c.Routes, HTTPRoute, func(o *input.Resources) []*gatewayv1.HTTPRoute { return o.HTTPRoutes })
+	addKind(c, c.Routes, GRPCRoute, func(o *input.Resources) []*gatewayv1.GRPCRoute { return o.GRPCRoutes })
+	addKind(c, c.Routes, TLSRoute, func(o *input.Resources) []*gatewayv1.TLSRoute { return o.TLSRoutes })
+	addKind(c, c.Routes, TCPRoute, func(o *input.Resources) []*gatewayv1.TCPRoute { return o.TCPRoutes })
+	addKind(c, c.Routes, UDPRoute, func(o *input.Resources) []*gatewayv1.UDPRoute { return o.UDPRoutes })
+	addKind(c, c.Policies, policies.BackendTLSPolicy, func(o *input.Resources) []*gatewayv1.BackendTLSPolicy { return o.BackendTLSPolicies })
+	addList(c, c.Policies, policyEntry, func(o *input.Resources) []metav1.Object { return o.Policies })
 
-	c.EndpointSlices = grouped(c, servicesOf, func(o *Objects) []*discoveryv1.EndpointSlice { return o.EndpointSlices })
-	c.Revisions = grouped(c, modelServingOf, func(o *Objects) []*appsv1.ControllerRevision { return o.Revisions })
-	c.grants = grouped(c, namespaceOf, func(o *Objects) []*gatewayv1.ReferenceGrant { return o.ReferenceGrants })
-	c.pods = grouped(c, labelsOf, func(o *Objects) []*corev1.Pod { return o.Pods })
+	c.EndpointSlices = grouped(c, servicesOf, func(o *input.Resources) []*discoveryv1.EndpointSlice { return o.EndpointSlices })
+	c.Revisions = grouped(c, modelServingOf, func(o *input.Resources) []*appsv1.ControllerRevision { return o.Revisions })
+	c.grants = grouped(c, namespaceOf, func(o *input.Resources) []*gatewayv1.ReferenceGrant { return o.ReferenceGrants })
+	c.pods = grouped(c, labelsOf, func(o *input.Resources) []*corev1.Pod { return o.Pods })
 
-	c.Plugins = fromMap(c, func(o *Objects) map[types.NamespacedName]*policies.Plugin { return o.Plugins })
-	c.KeySets = fromMap(c, func(o *Objects) map[string]policies.KeySet { return o.KeySets })
+	c.Plugins = fromMap(c, func(o *input.Resources) map[types.NamespacedName]*policies.Plugin { return o.Plugins })
+	c.KeySets = fromMap(c, func(o *input.Resources) map[string]policies.KeySet { return o.KeySets })
 	c.FrontendValidations = fromMap(c, frontendValidationsOf)
 	c.NodeHealth = fromMap(c, unhealthyNodesOf)
 	c.parameters = fromMap(c, parametersOf)
 	c.autoscaled = fromMap(c, autoscaledOf)
-	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })
-	c.cacheKey = fromMap(c, func(o *Objects) map[struct{}]string { return map[struct{}]string{{}: string(o.CacheKey)} })
+	c.httpProxy = fromMap(c, func(o *input.Resources) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })
+	c.cacheKey = fromMap(c, func(o *input.Resources) map[struct{}]string { return map[struct{}]string{{}: string(o.CacheKey)} })
 	return c
 }
 
 // Update replaces the objects, and brings the results of all steps up to date.
-func (c *Cluster) Update(o *Objects) {
+func (c *Cluster) Update(o *input.Resources) {
 	for _, load := range c.loaders {
 		load(o)
 	}

@@ -13,6 +13,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 )
 
@@ -23,33 +24,33 @@ func TestAResultIsComputedAgainWhenItsObjectChanges(t *testing.T) {
 	for _, tc := range []struct {
 		kind   string
 		ask    func(*Cluster)
-		change func(*Objects)
+		change func(*input.Resources)
 	}{
-		{"Service", func(c *Cluster) { c.Services.Get(name) }, func(r *Objects) { r.Services = []*corev1.Service{{ObjectMeta: meta}} }},
-		{"ModelServing", func(c *Cluster) { c.ModelServings.Get(name) }, func(r *Objects) {
+		{"Service", func(c *Cluster) { c.Services.Get(name) }, func(r *input.Resources) { r.Services = []*corev1.Service{{ObjectMeta: meta}} }},
+		{"ModelServing", func(c *Cluster) { c.ModelServings.Get(name) }, func(r *input.Resources) {
 			r.ModelServings = []*workloadv1alpha1.ModelServing{{ObjectMeta: meta}}
 		}},
-		{"VLLMService", func(c *Cluster) { c.VLLMServices.Get(name) }, func(r *Objects) {
+		{"VLLMService", func(c *Cluster) { c.VLLMServices.Get(name) }, func(r *input.Resources) {
 			r.VLLMServices = []*aiinfrav1alpha1.VLLMService{{ObjectMeta: meta}}
 		}},
-		{"ConfigMap", func(c *Cluster) { c.ConfigMaps.Get(name) }, func(r *Objects) { r.ConfigMaps = []*corev1.ConfigMap{{ObjectMeta: meta}} }},
-		{"BackendTLSPolicy", func(c *Cluster) { c.Policies.Get(Ref{"BackendTLSPolicy", name}) }, func(r *Objects) {
+		{"ConfigMap", func(c *Cluster) { c.ConfigMaps.Get(name) }, func(r *input.Resources) { r.ConfigMaps = []*corev1.ConfigMap{{ObjectMeta: meta}} }},
+		{"BackendTLSPolicy", func(c *Cluster) { c.Policies.Get(Ref{"BackendTLSPolicy", name}) }, func(r *input.Resources) {
 			p := &gatewayv1.BackendTLSPolicy{ObjectMeta: meta}
 			p.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Kind: Service, Name: "x"}}}
 			r.BackendTLSPolicies = []*gatewayv1.BackendTLSPolicy{p}
 		}},
-		{"EndpointSlice", func(c *Cluster) { c.EndpointSlices.Get(service) }, func(r *Objects) {
+		{"EndpointSlice", func(c *Cluster) { c.EndpointSlices.Get(service) }, func(r *input.Resources) {
 			r.EndpointSlices = []*discoveryv1.EndpointSlice{{ObjectMeta: meta}}
 		}},
-		{"Pod", func(c *Cluster) { c.Pods(Selector{"a", meta.Labels}) }, func(r *Objects) {
+		{"Pod", func(c *Cluster) { c.Pods(Selector{"a", meta.Labels}) }, func(r *input.Resources) {
 			r.Pods = []*corev1.Pod{{ObjectMeta: meta}}
 		}},
-		{"ReferenceGrant", func(c *Cluster) { c.Granted(route, "", service) }, func(r *Objects) {
+		{"ReferenceGrant", func(c *Cluster) { c.Granted(route, "", service) }, func(r *input.Resources) {
 			r.ReferenceGrants = []*gatewayv1.ReferenceGrant{grant("a", "b", nil)}
 		}},
 	} {
 		t.Run(tc.kind, func(t *testing.T) {
-			objects, c, runs := &Objects{Gateways: []*gatewayv1.Gateway{{}}}, New(), 0
+			objects, c, runs := &input.Resources{Gateways: []*gatewayv1.Gateway{{}}}, New(), 0
 			memo.Each(c.Gateways, func(types.NamespacedName, *gatewayv1.Gateway) *int {
 				runs++
 				tc.ask(c)
@@ -94,7 +95,7 @@ func TestReferencesToOtherNamespacesNeedAReferenceGrant(t *testing.T) {
 		{"in the namespace of the route", grant("b", "b", nil), false},
 	} {
 		objects := New()
-		objects.Update(&Objects{ReferenceGrants: []*gatewayv1.ReferenceGrant{c.grant}})
+		objects.Update(&input.Resources{ReferenceGrants: []*gatewayv1.ReferenceGrant{c.grant}})
 		if got := objects.Granted(route, "", service); got != c.want {
 			t.Errorf("%s: granted is %t, want %t", c.rule, got, c.want)
 		}
@@ -111,7 +112,7 @@ func TestCopiesOfAPodAreToldApart(t *testing.T) {
 	second := first.DeepCopy()
 	c := New()
 	for _, pods := range [][]*corev1.Pod{{first, second}, {second}, {second, first}, {first}, {first, first}, {first}, nil} {
-		c.Update(&Objects{Pods: pods})
+		c.Update(&input.Resources{Pods: pods})
 		if got := c.Pods(Selector{Labels: labels}); !sets.New(got...).Equal(sets.New(pods...)) {
 			t.Fatalf("of %d copies, %d are selected, or other ones", len(pods), len(got))
 		}

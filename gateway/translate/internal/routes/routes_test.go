@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backendservers"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
@@ -22,7 +23,7 @@ import (
 const testdata = "../../testdata/rules/"
 
 // readFirst translates the first of some routes.
-func readFirst(objects *objectindex.Objects) (*Route, *backendservers.Finder) {
+func readFirst(objects *input.Resources) (*Route, *backendservers.Finder) {
 	c := objectindex.New()
 	all := backends.New(c)
 	finder := backendservers.New(c, all)

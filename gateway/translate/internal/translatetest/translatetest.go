@@ -18,12 +18,13 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // Read parses the objects in the given YAML files, and fails the test on an error.
-func Read(t testing.TB, files ...string) *objectindex.Objects {
+func Read(t testing.TB, files ...string) *input.Resources {
 	t.Helper()
 	var texts []string
 	for _, file := range files {
@@ -37,7 +38,7 @@ func Read(t testing.TB, files ...string) *objectindex.Objects {
 }
 
 // Parse parses the objects in the given YAML texts, and fails the test on an error.
-func Parse(t testing.TB, texts ...string) *objectindex.Objects {
+func Parse(t testing.TB, texts ...string) *input.Resources {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, discoveryv1.AddToScheme, gatewayv1.Install, workloadv1alpha1.AddToScheme, aiinfrav1alpha1.AddToScheme, inferencev1.Install, mcsv1alpha1.Install, policies.Register} {
@@ -46,7 +47,7 @@ func Parse(t testing.TB, texts ...string) *objectindex.Objects {
 		}
 	}
 	decoder := serializer.NewCodecFactory(scheme, serializer.EnableStrict).UniversalDeserializer()
-	r := &objectindex.Objects{}
+	r := &input.Resources{}
 	for _, text := range texts {
 		for document := range strings.SplitSeq(text, "\n---\n") {
 			o, _, err := decoder.Decode([]byte(document), nil, nil)
@@ -106,7 +107,7 @@ func Parse(t testing.TB, texts ...string) *objectindex.Objects {
 }
 
 // RouteNames returns a reference to every route in o, of all kinds.
-func RouteNames(o *objectindex.Objects) []objectindex.Ref {
+func RouteNames(o *input.Resources) []objectindex.Ref {
 	return slices.Concat(refs(objectindex.HTTPRoute, o.HTTPRoutes), refs(objectindex.GRPCRoute, o.GRPCRoutes),
 		refs(objectindex.TLSRoute, o.TLSRoutes), refs(objectindex.TCPRoute, o.TCPRoutes), refs(objectindex.UDPRoute, o.UDPRoutes))
 }

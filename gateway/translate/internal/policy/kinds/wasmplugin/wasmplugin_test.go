@@ -8,6 +8,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -33,7 +34,7 @@ func TestWasmPlugin(t *testing.T) {
 	} {
 		p := &gangwayv1alpha1.WasmPlugin{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "a"}, Spec: tc.spec}
 		c := objectindex.New()
-		c.Update(&objectindex.Objects{
+		c.Update(&input.Resources{
 			Parameters: map[types.NamespacedName]map[string]string{gateway: {policies.PluginNamespaces: tc.namespaces, "proxy": tc.proxy}},
 			Plugins:    map[types.NamespacedName]*policies.Plugin{objectindex.NameOf(p): &tc.loaded},
 		})
