@@ -26,6 +26,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -201,11 +202,11 @@ func TestCommand(t *testing.T) {
 	e.contains(e.output(admin, "ms/llama"), "ms/llama has been Ready for", "2 of 2 ServingGroups are available", "ServingGroup llama-0 and 1 more   Available")
 	e.contains(e.output(admin, "--all-namespaces"), "NAMESPACE", e.namespace+"   ms/llama   Ready", "2/2")
 	e.contains(e.output(admin, "llama", "-o", "name"), "ms/llama\n")
-	var m Model
+	var m modelstatus.Model
 	if err := json.Unmarshal([]byte(e.output(admin, "llama", "-o", "json")), &m); err != nil {
 		t.Fatal(err)
 	}
-	if m.State != Ready || m.Available != 2 || len(m.Parts) != 2 || len(m.Parts[0].Parts) != 3 {
+	if m.State != modelstatus.Ready || m.Available != 2 || len(m.Parts) != 2 || len(m.Parts[0].Parts) != 3 {
 		t.Errorf("unexpected JSON: %+v", m)
 	}
 
