@@ -42,8 +42,7 @@ linters:
             - sigs.k8s.io/controller-runtime/pkg/scheme
             - sigs.k8s.io/gateway-api/apis/
         internal:
-          # The released methods of a gang scheduler have types of plan in their signatures.
-          files: ["${base-path}/internal/**", "!${base-path}/internal/testing/**", "!${base-path}/internal/gang/released.go", "!$test"]
+          files: ["${base-path}/internal/**", "!${base-path}/internal/testing/**", "!$test"]
           deny:
             - {pkg: github.com/gangway-serving/gangway/plan, desc: internal must not import the directories that import it}
             - {pkg: github.com/gangway-serving/gangway/webhooks, desc: internal must not import the directories that import it}
@@ -263,13 +262,12 @@ linters:
         proxy-bottom-folders:
           files: ["${base-path}/proxy/internal/{affinity,knownfilters,random,xdsname}/**", "!$test"]
           deny: [{pkg: github.com/gangway-serving/gangway/proxy/internal/, desc: import only lower folders; see docs/architecture.md}]
-        # Volcano's API is only in its adapter, and in the released signatures of plan.
+        # Volcano's API is only in its adapter.
         gang-scheduler:
           files:
             - $all
             - "!$test"
             - "!${base-path}/internal/{gang/volcano,testing}/**"
-            - "!${base-path}/plan/{gang/*,state/snapshot,state/view}.go"
           deny:
             - {pkg: volcano.sh/, desc: ask internal/gang}
         # The planner and the validation are tested with values.

@@ -15,9 +15,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -92,7 +92,7 @@ func createBare(b *testing.B, qps float32, size int, onlyPods bool) time.Duratio
 	}
 	for g := range benchPods / size {
 		if !onlyPods {
-			work <- volcano.Desired(ms, gang.TemplateOf(ms, template), g, gang.Support{PodGroups: true, SubGroups: true})
+			work <- volcano.Desired(ms, gangtest.Template(ms, template), g, volcano.Support{PodGroups: true, SubGroups: true})
 			work <- children.EntryService(ms, "main", g, 0)
 		}
 		for n := range size {

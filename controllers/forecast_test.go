@@ -24,7 +24,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/forecast/forecasttest"
@@ -136,7 +138,7 @@ func hasNewBrokenImage(s state.Snapshot) bool {
 // objects and the new spec.
 func (f *forecastTest) compare(before state.Snapshot) {
 	f.Helper()
-	before.Gang, before.Route = volcanoSupport, route.ForModelServing(before.ModelServing)
+	before.Schedulers, before.Route = gangtest.Volcano(), route.ForModelServing(before.ModelServing)
 	predicted, err := forecast.Run(forecast.Input{Snapshot: before, Now: f.clock.time()})
 	if err != nil {
 		f.Fatalf("%s: %v", f.log, err)
@@ -184,8 +186,7 @@ func (f *forecastTest) settle() state.Snapshot {
 	return s
 }
 
-// volcanoSupport is what the Volcano in the test's API server supports.
-var volcanoSupport = state.GangSupport{PodGroups: true, SubGroups: true}
+// gangtest.Volcano() is what the Volcano in the test's API server supports.
 
 // history contains all versions of the ModelServings in a namespace.
 type history struct {
@@ -203,9 +204,9 @@ func (env *testEnv) newHistory() *history {
 	h := &history{cache: env.manager.GetCache(), versions: map[string][]*workloadv1alpha1.ModelServing{}}
 	h.gatherer = &gather.ModelServings{
 		Cache: h.cache, Live: env.client,
-		Gang: func(context.Context) (state.GangSupport, error) { return volcanoSupport, nil },
+		Schedulers: func(context.Context) (schedulers.Set, error) { return gangtest.Volcano(), nil },
 		// The API server has no queue and no configuration of Volcano. Asking it at each poll makes a quarter of all requests.
-		Scheduler: func(_ context.Context, key client.ObjectKey, _ gang.Object) error {
+		Volcano: func(_ context.Context, key client.ObjectKey, _ gang.Object) error {
 			return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 		},
 		Route: func(_ context.Context, ms *workloadv1alpha1.ModelServing) (route.Input, error) {

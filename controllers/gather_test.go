@@ -16,8 +16,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // lagging is a cache that has not received any Node yet.
@@ -62,7 +62,7 @@ func (env *testEnv) gatherer() *gather.ModelServings {
 	env.Helper()
 	return &gather.ModelServings{
 		Cache: lagging{env.newCache()}, Live: env.client,
-		Gang: func(context.Context) (state.GangSupport, error) { return state.GangSupport{}, nil },
+		Schedulers: func(context.Context) (schedulers.Set, error) { return schedulers.Set{}, nil },
 		Route: func(context.Context, *workloadv1alpha1.ModelServing) (route.Input, error) {
 			return route.Input{}, nil
 		},
@@ -131,7 +131,7 @@ func TestSnapshotHoldsOnlyControlledObjects(t *testing.T) {
 	if diff := cmp.Diff([]string{"ms-0-decode-0-0", "ms-0-prefill-0-0", "ms-0-prefill-0-1"}, got); diff != "" {
 		t.Errorf("Pods (-want +got):\n%s", diff)
 	}
-	if len(s.Revisions) != 1 || len(s.Services) != 1 || len(s.PodGroups) != 0 {
-		t.Errorf("%d revisions, %d Services, %d PodGroups", len(s.Revisions), len(s.Services), len(s.PodGroups))
+	if len(s.Revisions) != 1 || len(s.Services) != 1 || len(s.Gangs) != 0 {
+		t.Errorf("%d revisions, %d Services, %d PodGroups", len(s.Revisions), len(s.Services), len(s.Gangs))
 	}
 }

@@ -113,7 +113,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	if pending := r.own.missingIn(snapshot); pending != nil {
 		return r.waitForCache(ctx, snapshot, pending)
 	}
-	r.reserved.addTo(snapshot)
+	r.reserved.addTo(&snapshot)
 	now, undone := r.clock.Now(), undoAdmission(r.mutations, &snapshot.Route)
 	planStart := time.Now()
 	p := r.compute(ctx, snapshot, now)

@@ -27,14 +27,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/managermemory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // +kubebuilder:rbac:groups=resource.k8s.io,resources=resourceslices;deviceclasses;devicetaintrules;resourceclaims;resourceclaimtemplates,verbs=list
@@ -65,14 +63,14 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		reserved:  gangScheduler.reservations,
 		client:    mgr.GetClient(),
 		gather: &gather.ModelServings{
-			Cache:     mgr.GetCache(),
-			Live:      newLiveReader(mgr.GetAPIReader()),
-			Moves:     newMoveGate(mgr, opts),
-			Gang:      gangSupport(capabilities),
-			Route:     routes.ForModelServing,
-			Scheduler: gangScheduler.get,
-			Unread:    plans.unread,
-			Downloads: downloads,
+			Cache:      mgr.GetCache(),
+			Live:       newLiveReader(mgr.GetAPIReader()),
+			Moves:      newMoveGate(mgr, opts),
+			Schedulers: detectSchedulers(capabilities),
+			Route:      routes.ForModelServing,
+			Volcano:    gangScheduler.get,
+			Unread:     plans.unread,
+			Downloads:  downloads,
 		},
 		writer: &apply.Writer{
 			Client:   mutationAwareClient{mgr.GetClient(), policies},
@@ -123,18 +121,17 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 	return nil
 }
 
-// gangSupport returns a function that reports which gang schedulers are installed, and their features.
-func gangSupport(c *Capabilities) func(context.Context) (state.GangSupport, error) {
-	return func(ctx context.Context) (state.GangSupport, error) {
-		support, err := schedulers.Detect(
+// detectSchedulers returns a function that reports which gang schedulers are installed, and their features.
+func detectSchedulers(c *Capabilities) func(context.Context) (schedulers.Set, error) {
+	return func(ctx context.Context) (schedulers.Set, error) {
+		set, err := schedulers.Detect(
 			func(api gang.API) (bool, error) { return c.Served(ctx, gangCapabilities[api]) },
 			func(field string) (bool, error) { return c.HasSpecField(ctx, PodGroups, field) })
 		if err == nil && c.usesKueue {
-			var isServed bool
-			isServed, err = c.Served(ctx, kueueWorkloads)
-			support.Scheduler = schedulers.With(support, kueue.Scheduler{Enabled: true, Served: isServed})
+			set.Kueue.Enabled = true
+			set.Kueue.Served, err = c.Served(ctx, kueueWorkloads)
 		}
-		return state.GangSupport(support), err
+		return set, err
 	}
 }
 

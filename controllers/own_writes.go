@@ -167,10 +167,10 @@ type objectKey struct {
 }
 
 func newSnapshotIndex(s state.Snapshot) snapshotIndex {
-	index := make(snapshotIndex, len(s.Pods)+len(s.Services)+len(s.PodGroups)+len(s.Revisions))
+	index := make(snapshotIndex, len(s.Pods)+len(s.Services)+len(s.Gangs)+len(s.Revisions))
 	add(index, schema.GroupKind{Kind: kindPod}, s.Pods)
 	add(index, schema.GroupKind{Kind: kindService}, s.Services)
-	for _, o := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+	for _, o := range s.Gangs {
 		index[objectKey{schedulers.APIOf(o).GangKind().GroupKind(), o.GetName()}] = o
 	}
 	add(index, schema.GroupKind{Group: appsv1.GroupName, Kind: kindControllerRevision}, s.Revisions)

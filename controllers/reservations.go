@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -80,9 +79,13 @@ func (r reservations) run(ctx context.Context, changed func()) error {
 }
 
 // addTo adds the reservations to the snapshot of a model with a gang that Volcano has not admitted.
-func (r reservations) addTo(s state.Snapshot) {
-	scheduler, isVolcano := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler)
-	if !isVolcano || !slices.ContainsFunc(s.PodGroups, volcano.AwaitsAdmission) {
+func (r reservations) addTo(s *state.Snapshot) {
+	scheduler := &s.Schedulers.Volcano
+	awaitsAdmission := func(o gang.Object) bool {
+		pg, isPodGroup := o.(*volcano.PodGroup)
+		return isPodGroup && volcano.AwaitsAdmission(pg)
+	}
+	if !volcano.Enabled(s.ModelServing, scheduler.Support) || !slices.ContainsFunc(s.Gangs, awaitsAdmission) {
 		return
 	}
 	if !r.informer.HasSynced() {
@@ -119,7 +122,7 @@ func (s *schedulerObjects) explainPods(ctx context.Context, snapshot *vllm.Snaps
 		case !gangs.HasSynced():
 			snapshot.Pods[i] = volcano.RecallPod(pod, snapshot.VLLMService.Status.Conditions)
 		case exists && volcano.AwaitsAdmission(pg):
-			scheduler, err := volcano.Observe(ctx, s.get, gang.Support{}, map[string]string{names.AnnotationQueue: pg.Spec.Queue})
+			scheduler, err := volcano.Observe(ctx, s.get, volcano.Support{}, map[string]string{names.AnnotationQueue: pg.Spec.Queue})
 			if err != nil {
 				return 0, err
 			}

@@ -24,7 +24,7 @@ func TestRestoredModelKeepsItsPods(t *testing.T) {
 	f := newRoutedFixture(t)
 	orphan(f, &f.Pods)
 	orphan(f, &f.Services)
-	orphan(f, &f.PodGroups)
+	orphan(f, &f.Gangs)
 	orphan(f, &f.Revisions)
 	f.ModelServing.Status = workloadv1alpha1.ModelServingStatus{}
 	got, err := forecast.Run(forecast.Input{Snapshot: f.Snapshot, Now: f.now})

@@ -17,7 +17,7 @@ import (
 func (f *fixture) restoreBackup() {
 	f.ModelServing = f.ModelServing.DeepCopy()
 	f.ModelServing.UID, f.ModelServing.Generation, f.ModelServing.Status = "restored", 1, workloadv1alpha1.ModelServingStatus{}
-	f.Pods, f.Services, f.PodGroups = nil, nil, nil
+	f.Pods, f.Services, f.Gangs = nil, nil, nil
 	orphan(f, &f.Revisions)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -29,7 +30,7 @@ func BenchmarkCompute(b *testing.B) {
 // BenchmarkComputeSmallGroups measures a pass for 10,000 Pods in groups of 2.
 func BenchmarkComputeSmallGroups(b *testing.B) {
 	ms := gangwaytesting.MakeModelServing("large").Replicas(5000).Role(gangwaytesting.MakeRole("main").Workers(1).Request(corev1.ResourceCPU, "4").Obj())
-	s, now := reconcileUntilStable(b, state.Snapshot{ModelServing: ms.Obj(), Gang: volcano})
+	s, now := reconcileUntilStable(b, state.Snapshot{ModelServing: ms.Obj(), Schedulers: gangtest.Volcano()})
 	b.ReportAllocs()
 	for b.Loop() {
 		plan.Compute(s, now)
@@ -38,7 +39,7 @@ func BenchmarkComputeSmallGroups(b *testing.B) {
 
 // BenchmarkComputeCreate measures the first pass, which creates all objects.
 func BenchmarkComputeCreate(b *testing.B) {
-	s := state.Snapshot{ModelServing: large(1000), Gang: volcano}
+	s := state.Snapshot{ModelServing: large(1000), Schedulers: gangtest.Volcano()}
 	b.ReportAllocs()
 	for b.Loop() {
 		plan.Compute(s, startTime)
@@ -47,7 +48,6 @@ func BenchmarkComputeCreate(b *testing.B) {
 
 var (
 	startTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	volcano   = state.GangSupport{PodGroups: true, SubGroups: true}
 )
 
 // large returns a ModelServing with groups of 8 Pods: 2 prefill and 2 decode replicas with a worker each.
@@ -61,7 +61,7 @@ func large(groups int32) *workloadv1alpha1.ModelServing {
 // newLargeSnapshot lets a large ModelServing of so many groups come to rest.
 func newLargeSnapshot(tb testing.TB, groups int32) (state.Snapshot, time.Time) {
 	tb.Helper()
-	return reconcileUntilStable(tb, state.Snapshot{ModelServing: large(groups), Gang: volcano})
+	return reconcileUntilStable(tb, state.Snapshot{ModelServing: large(groups), Schedulers: gangtest.Volcano()})
 }
 
 // reconcileUntilStable makes all that a ModelServing wants. Two hours later, its Pods are still Ready.
@@ -78,8 +78,8 @@ func reconcileUntilStable(tb testing.TB, s state.Snapshot) (state.Snapshot, time
 // TestLargeModelServingConverges holds that the benchmark measures what it says.
 func TestLargeModelServingConverges(t *testing.T) {
 	s, now := newLargeSnapshot(t, 10)
-	if len(s.Pods) != 80 || len(s.PodGroups) != 10 || len(s.Services) != 40 {
-		t.Errorf("%d Pods, %d PodGroups, %d Services", len(s.Pods), len(s.PodGroups), len(s.Services))
+	if len(s.Pods) != 80 || len(s.Gangs) != 10 || len(s.Services) != 40 {
+		t.Errorf("%d Pods, %d PodGroups, %d Services", len(s.Pods), len(s.Gangs), len(s.Services))
 	}
 	if p := plan.Compute(s, now); p.Status.AvailableReplicas != 10 || p.StatusFirst || len(p.Events) > 0 {
 		t.Errorf("after convergence: %d available, StatusFirst %v, %d Events", p.Status.AvailableReplicas, p.StatusFirst, len(p.Events))

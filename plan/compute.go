@@ -7,8 +7,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -119,7 +117,7 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 	p = p.withFaultsOfDownload(s, faults, now)
 	planned := write.Withdraw(s.ModelServing, p.Status, p.Sequences, faults)
 	planned.UndrainablePods = write.UndrainablePods(faults)
-	if schedulers.Of(gang.Support(s.Gang)).ForSpec(s.ModelServing).Refusal() != nil {
+	if s.Schedulers.ForSpec(s.ModelServing).Refusal() != nil {
 		// Drop the PodGroup failures, because the status already explains why the scheduler's webhook rejects new
 		// gangs.
 		faults = slices.DeleteFunc(slices.Clone(faults), func(f action.Fault) bool {

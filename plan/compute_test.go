@@ -15,7 +15,9 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -23,7 +25,7 @@ import (
 const createRevision = "before: Create *v1.ControllerRevision (Revision)"
 
 func TestGroupIsCreatedInOrder(t *testing.T) {
-	f := &fixture{t, state.Snapshot{ModelServing: twoRoles().Obj(), Gang: volcano}, startTime}
+	f := &fixture{t, state.Snapshot{ModelServing: twoRoles().Obj(), Schedulers: gangtest.Volcano()}, startTime}
 	p := f.expectWrites(createRevision,
 		"ms-0/0: Create PodGroup ms-0 (Create)",
 		"ms-0/1: Create Service ms-0-a-0-0 (Create)",
@@ -38,7 +40,7 @@ func TestGroupIsCreatedInOrder(t *testing.T) {
 
 func TestStatusIsWrittenBeforeManyCreates(t *testing.T) {
 	for replicas, want := range map[int32]bool{20: false, 60: true} {
-		f := &fixture{t, state.Snapshot{ModelServing: twoRoles().Replicas(replicas).Obj(), Gang: volcano}, startTime}
+		f := &fixture{t, state.Snapshot{ModelServing: twoRoles().Replicas(replicas).Obj(), Schedulers: gangtest.Volcano()}, startTime}
 		p := f.compute()
 		if p.StatusFirst != want {
 			t.Errorf("StatusFirst is %t for %d ServingGroups, want %t", p.StatusFirst, replicas, want)
@@ -90,7 +92,7 @@ func TestWritesForExistingGroups(t *testing.T) {
 			want: []string{"ms-0/0: Update Service ms-0-a-0-0 (Drift)"},
 		},
 		"a PodGroup that another client deleted is created again, and its Pods are kept": {
-			ms: twoRoles(), change: func(f *fixture) { f.PodGroups = nil },
+			ms: twoRoles(), change: func(f *fixture) { f.Gangs = nil },
 			want: []string{"ms-0/0: Create PodGroup ms-0 (Create)"},
 		},
 		"a change of the gang policy updates the PodGroup": {
@@ -103,11 +105,11 @@ func TestWritesForExistingGroups(t *testing.T) {
 			want: []string{"ms-0/0: Update PodGroup ms-0 (Drift)"},
 		},
 		"Volcano is installed later: only the PodGroups are created": {
-			ms: twoRoles(), change: func(f *fixture) { f.PodGroups = nil },
+			ms: twoRoles(), change: func(f *fixture) { f.Gangs = nil },
 			want: []string{"ms-0/0: Create PodGroup ms-0 (Create)"},
 		},
 		"Volcano is uninstalled: nothing is written": {
-			ms: twoRoles(), change: func(f *fixture) { f.PodGroups, f.Gang = nil, state.GangSupport{} },
+			ms: twoRoles(), change: func(f *fixture) { f.Gangs, f.Schedulers = nil, schedulers.Set{} },
 		},
 		"a role is scaled up: the gang does not require the new Pods yet": {
 			ms: twoRoles(),
@@ -177,7 +179,7 @@ func TestWritesForExistingGroups(t *testing.T) {
 		"no PodGroup is created while all Pods of the group are terminating": {
 			ms: oneRole(1).RecoveryPolicy(workloadv1alpha1.RecoverNone),
 			change: func(f *fixture) {
-				f.PodGroups = nil
+				f.Gangs = nil
 				f.pod("ms-0-a-0-0").Terminating(f.now)
 			},
 		},
@@ -194,7 +196,7 @@ func TestWritesForExistingGroups(t *testing.T) {
 			ms: oneRole(1).SchedulerName("default-scheduler"),
 			change: func(f *fixture) {
 				pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Name: "ms-0"}}
-				f.PodGroups = append(f.PodGroups, pg)
+				f.Gangs = append(f.Gangs, pg)
 			},
 			want: []string{"ms-0/0: Delete PodGroup ms-0 (Unwanted)"},
 		},

@@ -4,6 +4,7 @@ import (
 	"runtime"
 	"testing"
 
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -24,7 +25,7 @@ func allocatedBytes(call func()) float64 {
 // A pass over ten times as many groups uses about ten times as much memory, with and without writes.
 func TestMemoryIsProportionalToTheNumberOfGroups(t *testing.T) {
 	cost := func(groups int32) (first, rest float64) {
-		nothing := state.Snapshot{ModelServing: large(groups), Gang: volcano}
+		nothing := state.Snapshot{ModelServing: large(groups), Schedulers: gangtest.Volcano()}
 		first = allocatedBytes(func() { plan.Compute(nothing, startTime) })
 		s, now := newLargeSnapshot(t, groups)
 		if p := plan.Compute(s, now); len(p.Sequences) > 0 || p.Status.AvailableReplicas != groups {

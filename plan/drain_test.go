@@ -130,7 +130,7 @@ func TestLastReplicaBehindAnEntryWaitsForItsRequests(t *testing.T) {
 		s.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: workloadv1alpha1.RoleRollingUpdate}
 	})
 	f.setImage(1, "registry.example/llm:2")
-	f.PodGroups, f.Gang.PodGroups = nil, false
+	f.Gangs, f.Schedulers.Volcano.Support.PodGroups = nil, false
 	f.carryOut(createRevision, "ms-1/0: Update Pod ms-1-a-0-0 (Select)")
 	f.now = f.now.Add(30 * time.Second)
 	f.expectWrites("ms-1/0: Delete Pod ms-1-b-0-0 (Rollout)")

@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 	planstatus "github.com/gangway-serving/gangway/plan/status"
@@ -42,7 +43,7 @@ func TestThePlannerSeesWhatAnEnginePluginAdds(t *testing.T) {
 	ms := withDerivedWorker()
 	f := newReadyFixture(t, ms)
 	f.expectArgument("ms-0-a-0-1", "--headless", true)
-	gang := f.PodGroups[0].Spec
+	gang := gangtest.PodGroups(f.Gangs)[0].Spec
 	if gpus := (*gang.MinResources)["nvidia.com/gpu"]; gang.MinMember != 2 || gpus.Value() != 16 {
 		t.Errorf("the gang has %d Pods and %s GPUs, want 2 and 16", gang.MinMember, &gpus)
 	}

@@ -90,7 +90,7 @@ func TestNameIsNotUsedAgainWhileAnEvictionIsOnItsWay(t *testing.T) {
 			admitted := f.now
 			f.admitDrain("ms-0-a-0-1")
 			f.removePods("ms-0-a-0-0", "ms-0-a-0-1", "ms-0-b-0-0", "ms-1-a-0-0", "ms-1-a-0-1", "ms-1-b-0-0")
-			f.PodGroups = nil
+			f.Gangs = nil
 			f.storeStatus(f.compute())
 
 			f.now = admitted.Add(11 * time.Second)

@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/write"
@@ -29,7 +30,7 @@ type fixture struct {
 // newReadyFixture returns a converged ModelServing whose Pods have been Ready for an hour.
 func newReadyFixture(t testing.TB, ms *gangwaytesting.ModelServingWrapper) *fixture {
 	t.Helper()
-	s, now := reconcileUntilStable(t, state.Snapshot{ModelServing: ms.Obj(), Gang: volcano})
+	s, now := reconcileUntilStable(t, state.Snapshot{ModelServing: ms.Obj(), Schedulers: gangtest.Volcano()})
 	return &fixture{t, s, now}
 }
 

@@ -6,9 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -167,7 +165,7 @@ func TestWhyUnderKueue(t *testing.T) {
 func TestForecastStartsNoPodWhileKueueIsMissing(t *testing.T) {
 	sim := playInQueue(t, "roles=a:1:1", "sync modelservings")
 	s := sim.manager.snapshot(sim.modelServing())
-	s.Gang.Scheduler = schedulers.With(gang.Support(s.Gang), kueue.Scheduler{Enabled: true})
+	s.Schedulers.Kueue = kueue.Scheduler{Enabled: true}
 	f, err := forecast.Run(forecast.Input{Snapshot: s, Now: sim.now})
 	if err != nil || len(f.NotReady) != 2 || f.Final.AvailableReplicas != 0 {
 		t.Errorf("got %d available groups, the problems %v and the error %v, want two Pods that are not Ready", f.Final.AvailableReplicas, f.NotReady, err)

@@ -11,10 +11,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -334,9 +335,9 @@ func TestRevisionLabelOfPodGroupIsRestored(t *testing.T) {
 	f := newReadyFixture(t, oneRole(1).Partition("1"))
 	f.setImage(0, "registry.example/llm:2")
 	f.storeStatus(f.compute())
-	pg := f.PodGroups[0].DeepCopy()
+	pg := gangtest.PodGroups(f.Gangs)[0].DeepCopy()
 	pg.Labels[names.LabelRevision] = f.Revisions[1].Labels[names.LabelRevision]
-	f.PodGroups = []*schedulingv1beta1.PodGroup{pg}
+	f.Gangs = []gang.Object{pg}
 	p := f.expectWrites("ms-0/0: Update PodGroup ms-0 (Drift)")
 	i := slices.IndexFunc(p.Sequences, func(l action.Sequence) bool { return l.Name == "ms-0" })
 	if got, want := p.Sequences[i].Stages[0][0].Object.GetLabels()[names.LabelRevision], f.Revisions[0].Labels[names.LabelRevision]; got != want {

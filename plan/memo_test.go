@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -29,11 +30,15 @@ func TestMemoNoticesChanges(t *testing.T) {
 			s.Pods = append(s.Pods, s.Pods[0])
 			replaceFirst(s.Pods).Name = "large-1-decode-0-7"
 		},
-		"label":    func(s *state.Snapshot) { delete(replaceFirst(s.Pods).Labels, names.LabelRole) },
-		"Service":  func(s *state.Snapshot) { replaceFirst(s.Services).Spec.Selector = nil },
-		"PodGroup": func(s *state.Snapshot) { replaceFirst(s.PodGroups).Spec.MinMember++ },
+		"label":   func(s *state.Snapshot) { delete(replaceFirst(s.Pods).Labels, names.LabelRole) },
+		"Service": func(s *state.Snapshot) { replaceFirst(s.Services).Spec.Selector = nil },
+		"PodGroup": func(s *state.Snapshot) {
+			pg := replaceFirst(gangtest.PodGroups(s.Gangs))
+			pg.Spec.MinMember++
+			s.Gangs[0] = pg
+		},
 		"revision": func(s *state.Snapshot) { s.Revisions = nil },
-		"Volcano":  func(s *state.Snapshot) { s.Gang.NamespaceQueue = "other" },
+		"Volcano":  func(s *state.Snapshot) { s.Schedulers.Volcano.Support.NamespaceQueue = "other" },
 		"queue": func(s *state.Snapshot) {
 			s.ModelServing.Annotations = map[string]string{names.AnnotationQueue: "other"}
 		},

@@ -130,7 +130,7 @@ func (f movingFixture) recreate(node string) {
 		f.next()
 		f.Pods = slices.DeleteFunc(f.Pods, isDeleted)
 	}
-	f.PodGroups, f.now = nil, f.now.Add(time.Second)
+	f.Gangs, f.now = nil, f.now.Add(time.Second)
 	for _, sequence := range f.next().Sequences {
 		for _, a := range slices.Concat(sequence.Stages...) {
 			if pod, ok := a.Object.(*corev1.Pod); ok && a.Verb == action.Create {

@@ -140,7 +140,7 @@ func TestPrefillReplicaIsDrained(t *testing.T) {
 	scaledDown := func() *fixture {
 		f := newRoutedFixture(t, disaggregate, twoPrefillReplicas, func(s *workloadv1alpha1.ModelServingSpec) { s.Replicas = new(int32(1)) })
 		f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Template.Roles[0].Replicas = new(int32(1)) })
-		f.PodGroups, f.Gang.PodGroups = nil, false
+		f.Gangs, f.Schedulers.Volcano.Support.PodGroups = nil, false
 		return f
 	}
 	p := scaledDown().carryOut(record, "ms-0/0: "+unselect, "ms-0/1: "+remove)

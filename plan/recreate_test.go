@@ -8,10 +8,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -115,10 +116,10 @@ func TestProtectedGroupIsRecreatedWithItsRevision(t *testing.T) {
 		pod := f.pod("ms-1-a-0-0")
 		pod.Labels[names.LabelRevision] = second
 		pod.Labels[names.LabelRoleTemplateHash] = roleHashOf(t, f.Revisions[1], "a")
-		for i := range f.PodGroups {
-			if f.PodGroups[i].Name == "ms-1" {
-				f.PodGroups[i] = f.PodGroups[i].DeepCopy()
-				f.PodGroups[i].Labels[names.LabelRevision] = second
+		for i, pg := range gangtest.PodGroups(f.Gangs) {
+			if pg.Name == "ms-1" {
+				f.Gangs[i] = pg.DeepCopy()
+				f.Gangs[i].GetLabels()[names.LabelRevision] = second
 			}
 		}
 		f.setImage(0, "registry.example/llm:3")
@@ -139,7 +140,7 @@ func TestProtectedGroupIsRecreatedWithItsRevision(t *testing.T) {
 		f.pod("ms-1-a-0-0").Terminating(f.now)
 		f.storeStatus(f.compute())
 		f.removePods("ms-1-a-0-0")
-		f.PodGroups = slices.DeleteFunc(slices.Clone(f.PodGroups), func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == "ms-1" })
+		f.Gangs = slices.DeleteFunc(slices.Clone(f.Gangs), func(o gang.Object) bool { return o.GetName() == "ms-1" })
 		if diff := cmp.Diff([]string{second}, revisionOf(f.compute())); diff != "" {
 			t.Errorf("revision (-want +got):\n%s", diff)
 		}
@@ -148,7 +149,7 @@ func TestProtectedGroupIsRecreatedWithItsRevision(t *testing.T) {
 		f, first, _ := newFixture(t)
 		f.removePods("ms-1-a-0-0")
 		f.ModelServing.Status.Roles = nil
-		f.PodGroups = slices.DeleteFunc(slices.Clone(f.PodGroups), func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == "ms-1" })
+		f.Gangs = slices.DeleteFunc(slices.Clone(f.Gangs), func(o gang.Object) bool { return o.GetName() == "ms-1" })
 		if diff := cmp.Diff([]string{first}, revisionOf(f.compute())); diff != "" {
 			t.Errorf("revision (-want +got):\n%s", diff)
 		}

@@ -260,7 +260,7 @@ func TestLastReplicaBehindAnEntryWaitsForReportedRequests(t *testing.T) {
 		s.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: workloadv1alpha1.RoleRollingUpdate}
 	})
 	f.setImage(1, "registry.example/llm:2")
-	f.PodGroups, f.Gang.PodGroups = nil, false
+	f.Gangs, f.Schedulers.Volcano.Support.PodGroups = nil, false
 	f.carryOut(createRevision, unselect)
 	f.reportAfter(5*time.Minute, 1)
 	f.carryOut()
@@ -279,7 +279,7 @@ func TestWaitForRequestsMissesNoDeadline(t *testing.T) {
 				s.Template.ProgressDeadlineSeconds = ptr.To[int32](60)
 			})
 			f.setImage(0, "registry.example/llm:2")
-			f.PodGroups, f.Gang.PodGroups = nil, false
+			f.Gangs, f.Schedulers.Volcano.Support.PodGroups = nil, false
 			f.storeStatus(f.compute())
 			f.carryOut(unselect)
 			isOnTime := func(p plan.Plan) {

@@ -9,8 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
-	volcanoscheduler "github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -36,7 +35,7 @@ func TestModelSleepsOnlyIfItCanWake(t *testing.T) {
 		st := &f.ModelServing.Status
 		st.ServingReplicas = 2
 		if tc.closed {
-			f.Gang.Scheduler = &volcanoscheduler.Scheduler{Support: gang.Support(f.Gang), Queue: volcanoscheduler.Queue{Name: "default", State: volcanoscheduler.QueueNotOpen}}
+			f.Schedulers.Volcano.Queue = volcano.Queue{Name: "default", State: volcano.QueueNotOpen}
 		}
 		if tc.asleep {
 			st.Conditions = append(st.Conditions, metav1.Condition{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue})

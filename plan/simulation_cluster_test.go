@@ -15,12 +15,11 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	volcanogang "github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // The simulation_*_test.go files test the planner against an in-memory cluster that contains one ModelServing. The
@@ -72,7 +71,7 @@ type simulation struct {
 	now    time.Time
 	stores map[kind]*store
 	nodes  map[string]*corev1.Node
-	gang   state.GangSupport
+	gang   schedulers.Set
 	// hungPods contains the UIDs of the Pods that do not terminate promptly when they are deleted.
 	hungPods map[types.UID]bool
 	// stuckPods contains the hung Pods that do not terminate even after their grace period.
@@ -143,7 +142,7 @@ const (
 	nodeCount        = 3
 )
 
-func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport) *simulation {
+func newSimulation(ms *workloadv1alpha1.ModelServing, support schedulers.Set) *simulation {
 	sim := &simulation{
 		now:             time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
 		stores:          map[kind]*store{jobs: newStore(), workloads: newStore()},
@@ -394,7 +393,7 @@ func (sim *simulation) delete(k kind, o action.Object, force bool) {
 }
 
 func (sim *simulation) gangWanted() bool {
-	return volcanogang.Enabled(sim.modelServing(), gang.Support(sim.gang))
+	return volcanogang.Enabled(sim.modelServing(), sim.gang.Volcano.Support)
 }
 
 // groupOf returns the ordinal of a Pod's group.

@@ -14,8 +14,8 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
 	volcanogang "github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -101,7 +101,7 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		wantedGroups[names.Group(modelServingName, g)] = true
 		if pg, ok := sim.stores[podGroups].objects[names.Group(modelServingName, g)].(*schedulingv1beta1.PodGroup); ok && sim.gangWanted() && !byRole(&ms.Spec) {
 			t.Hash = hash
-			if updated, changed := volcanogang.Reconcile(pg, volcanogang.Desired(ms, gang.TemplateOf(ms, t.Template), g, gang.Support(sim.gang))); changed {
+			if updated, changed := volcanogang.Reconcile(pg, volcanogang.Desired(ms, gangtest.Template(ms, t.Template), g, sim.gang.Volcano.Support)); changed {
 				sim.violate("after convergence, PodGroup %s is not as wanted (-is +wanted):\n%s", pg.Name, cmp.Diff(pg, updated))
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -81,7 +82,7 @@ var labelPrefix = strings.TrimSuffix(names.LabelModelServing, "name")
 // Any revision is allowed if the current revision does not exist, never got its weights, or has no Pods to create.
 func (sim *simulation) isExpectedRevision(group, hash string) bool {
 	s := &sim.manager.pass.snapshot
-	for _, pg := range s.PodGroups {
+	for _, pg := range gangtest.PodGroups(s.Gangs) {
 		if pg.Name == group && pg.Labels[names.LabelRevision] == hash {
 			return true
 		}

@@ -388,7 +388,7 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 		sim.failures.recreated[replicaKeyOf(pod)] = true
 	}
 	spec := &sim.manager.pass.snapshot.ModelServing.Spec
-	if sim.gangWanted() && sim.manager.pass.snapshot.Gang.PodGroups {
+	if sim.gangWanted() && sim.manager.pass.snapshot.Schedulers.Volcano.Support.PodGroups {
 		pg := sim.stores[podGroups].objects[group]
 		isMissing := pg == nil || !controlledBy(pg, sim.modelServing().UID)
 		if !exceptPodGroupLost.Applies(isMissing && sim.manager.pass.sawPodGroup(group)) && isMissing {

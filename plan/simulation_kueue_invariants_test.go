@@ -12,9 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -46,8 +44,10 @@ func newKueueHistory() kueueHistory {
 
 // workloads returns the Kueue Workloads in the pass's snapshot.
 func (p *pass) workloads() (all []*kueue.Workload) {
-	for _, o := range schedulers.Of(gang.Support(p.snapshot.Gang)).Others {
-		all = append(all, o.(*kueue.Workload))
+	for _, o := range p.snapshot.Gangs {
+		if w, isWorkload := o.(*kueue.Workload); isWorkload {
+			all = append(all, w)
+		}
 	}
 	return all
 }

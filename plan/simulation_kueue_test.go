@@ -13,9 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -78,7 +76,7 @@ func (sim *simulation) kueueStep(f []string) {
 			isEnabled: true, config: defaultKueueConfig, quota: ampleQuota,
 			isQueued: map[types.UID]bool{}, reservedNodes: map[types.UID]int{}, history: newKueueHistory(),
 		}
-		sim.gang.Scheduler = schedulers.With(gang.Support(sim.gang), kueue.Scheduler{Enabled: true, Served: true})
+		sim.gang.Kueue = kueue.Scheduler{Enabled: true, Served: true}
 		sim.manager = newManager(sim)
 	case "queue":
 		ms := sim.modelServing().DeepCopy()
@@ -486,17 +484,15 @@ func (sim *simulation) observeWorkloads(s *state.Snapshot) {
 	if !sim.kueue.isEnabled {
 		return
 	}
-	var found []gang.Object
 	for name, o := range sim.stores[workloads].cached {
 		isMember := func(p *corev1.Pod) bool { return p.Labels[kueueGroupLabel] == name }
 		isOwner := func(p *corev1.Pod) bool {
 			return slices.ContainsFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.Name == p.Name })
 		}
 		if o.GetLabels()[names.LabelModelServing] == modelServingName || slices.ContainsFunc(s.Pods, isMember) && slices.ContainsFunc(s.Pods, isOwner) {
-			found = append(found, o)
+			s.Gangs = append(s.Gangs, o)
 		}
 	}
-	_, s.Gang.Scheduler = schedulers.Store(found, s.Gang.Scheduler)
 }
 
 // writeWorkload applies one of the manager's actions to a Workload, with the same checks as controllers/apply and

@@ -11,10 +11,12 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/pod/nodestate"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -144,7 +146,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 		Services:     owned[*corev1.Service](m.sim.stores[services], ms),
 		Revisions:    owned[*appsv1.ControllerRevision](m.sim.stores[revisions], ms),
 		Nodes:        map[string]*corev1.Node{},
-		Gang:         m.sim.gang,
+		Schedulers:   m.sim.gang,
 	}
 	m.sim.observeWeights(&s)
 	s.Route = route.ForModelServing(ms)
@@ -155,8 +157,8 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	m.sim.observeGateway(&s)
 	m.sim.observeSwapState(&s)
 	m.sim.observeWorkloads(&s)
-	if s.Gang.PodGroups {
-		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
+	if s.Schedulers.Volcano.Support.PodGroups {
+		s.Gangs = append(s.Gangs, owned[gang.Object](m.sim.stores[podGroups], ms)...)
 	}
 	for _, name := range s.MissingRevisions() {
 		if rev, _ := podmeta.FindRevision(ms, name, m.sim.getRevision); rev != nil {
@@ -439,7 +441,7 @@ func (m *manager) end() {
 // sawPodGroup reports whether the pass observed or created the named PodGroup. If such a PodGroup no longer exists,
 // another client has deleted it.
 func (p *pass) sawPodGroup(podGroup string) bool {
-	return p.createdPodGroups[podGroup] || slices.ContainsFunc(p.snapshot.PodGroups, func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == podGroup })
+	return p.createdPodGroups[podGroup] || slices.ContainsFunc(gangtest.PodGroups(p.snapshot.Gangs), func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == podGroup })
 }
 
 // isDue reports whether a pass has been triggered or the requeue time has arrived.

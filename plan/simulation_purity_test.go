@@ -7,6 +7,7 @@ import (
 
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
 
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -22,7 +23,7 @@ func (m *manager) checkPure(s state.Snapshot) plan.Plan {
 	}
 	slices.Reverse(copied.Pods)
 	slices.Reverse(copied.Services)
-	slices.Reverse(copied.PodGroups)
+	slices.Reverse(copied.Gangs)
 	slices.Reverse(copied.Revisions)
 	if second := plan.Compute(copied, m.sim.now); !equalPlans(first, second) {
 		m.sim.violate("Compute depends on the order of the lists:\n%s\n%s", render(first), render(second))
@@ -103,7 +104,10 @@ func deepCopy(s state.Snapshot) state.Snapshot {
 	s.ModelServing = s.ModelServing.DeepCopy()
 	s.Pods = copies(s.Pods)
 	s.Services = copies(s.Services)
-	s.PodGroups = copies(s.PodGroups)
+	s.Gangs = slices.Clone(s.Gangs)
+	for i, o := range s.Gangs {
+		s.Gangs[i] = o.DeepCopyObject().(gang.Object)
+	}
 	s.Revisions = copies(s.Revisions)
 	return s
 }

@@ -4,12 +4,12 @@ import (
 	"strings"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // makeModelServing parses a script header. It returns the ModelServing and the cluster's support for gang scheduling.
-func makeModelServing(header string) (*workloadv1alpha1.ModelServing, state.GangSupport) {
+func makeModelServing(header string) (*workloadv1alpha1.ModelServing, schedulers.Set) {
 	gangs := support("new")
 	scheduler := "volcano"
 	var settings []string

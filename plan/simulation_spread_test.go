@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -297,7 +298,7 @@ func (sim *simulation) comesBack(p *pass, pool unitPool, unit unitID) bool {
 			return true
 		}
 	}
-	for _, pg := range p.snapshot.PodGroups {
+	for _, pg := range gangtest.PodGroups(p.snapshot.Gangs) {
 		if id == "" && pg.Name == group && had(pg.Labels[names.LabelRevision]) {
 			return true
 		}

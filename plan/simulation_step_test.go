@@ -13,10 +13,12 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/pod/nodestate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // step carries out one line of a script. A script is a header line followed by one step per line. Steps are
@@ -303,8 +305,8 @@ func (sim *simulation) collectGarbage() {
 	}
 }
 
-func support(volcano string) state.GangSupport {
-	return state.GangSupport{PodGroups: volcano != "none", SubGroups: volcano == "new"}
+func support(version string) schedulers.Set {
+	return gangtest.WithVolcano(volcano.Support{PodGroups: version != "none", SubGroups: version == "new"})
 }
 
 func number(s string) int {

@@ -8,6 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 )
 
 func TestObjectsThatNoUnitHasAreDeleted(t *testing.T) {
@@ -24,9 +26,9 @@ func TestObjectsThatNoUnitHasAreDeleted(t *testing.T) {
 		pod := addPod(name) // Its node does not exist.
 		pod.DeletionTimestamp = ptr.To(metav1.NewTime(f.now.Add(graceLeft)))
 	}
-	gang := f.PodGroups[0].DeepCopy()
+	gang := gangtest.PodGroups(f.Gangs)[0].DeepCopy()
 	gang.Name = "ms-stray"
-	f.PodGroups = append(f.PodGroups, gang)
+	f.Gangs = append(f.Gangs, gang)
 
 	p := f.compute()
 	want := []string{

@@ -71,7 +71,7 @@ func TestModelSleepsAndWakesDuringADownload(t *testing.T) {
 	if st := f.ModelServing.Status; !meta.IsStatusConditionTrue(st.Conditions, workloadv1alpha1.ConditionAsleep) {
 		t.Fatalf("the model does not sleep: %v", st.Conditions)
 	}
-	f.Pods, f.PodGroups, f.Services = nil, nil, nil
+	f.Pods, f.Gangs, f.Services = nil, nil, nil
 	f.storeStatus(f.compute())
 
 	reportIdle(&f.Snapshot, metav1.ConditionFalse)

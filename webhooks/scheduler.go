@@ -85,24 +85,24 @@ func (c *clusterReader) readScheduler(ctx context.Context, namespace string, ann
 // podGroupCRD caches the features that one resourceVersion of Volcano's PodGroup CRD supports.
 type podGroupCRD struct {
 	resourceVersion string
-	support         gang.Support
+	support         volcano.Support
 }
 
 // gangSupport returns the features that the installed Volcano PodGroup CRD supports. It reads the CRD's schema again
 // only when the CRD has changed.
-func (c *clusterReader) gangSupport(ctx context.Context) (gang.Support, error) {
+func (c *clusterReader) gangSupport(ctx context.Context) (volcano.Support, error) {
 	current := crdMetadata()
 	if err := c.cached.Get(ctx, client.ObjectKey{Name: crdPodGroups}, current); err != nil {
-		return gang.Support{}, client.IgnoreNotFound(err)
+		return volcano.Support{}, client.IgnoreNotFound(err)
 	}
 	if known := c.podGroups.Load(); known != nil && known.resourceVersion == current.ResourceVersion {
 		return known.support, nil
 	}
 	crd, err := cluster.DetectCRD(ctx, c.live, crdPodGroups, "v1beta1")
 	if err != nil || !crd.Available {
-		return gang.Support{}, err
+		return volcano.Support{}, err
 	}
-	support, err := volcano.Support(func(field string) (bool, error) { return slices.Contains(crd.SpecFields, field), nil })
+	support, err := volcano.DetectSupport(func(field string) (bool, error) { return slices.Contains(crd.SpecFields, field), nil })
 	c.podGroups.Store(&podGroupCRD{current.ResourceVersion, support})
 	return support, err
 }

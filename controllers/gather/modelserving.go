@@ -38,11 +38,11 @@ type ModelServings struct {
 	// Moves checks that the cluster has capacity to move a failing replica to another node. If it is nil, each Snapshot
 	// call that needs the check reads the cluster through Live.
 	Moves *moveroom.Gate
-	// Gang returns which gang schedulers are installed, and their features. If it reports that a scheduler's PodGroups
-	// are served, their owner index must already be registered.
-	Gang func(context.Context) (state.GangSupport, error)
-	// Scheduler reads the gang scheduler's queues and configuration. If it is nil, Live is used.
-	Scheduler gang.Get
+	// Schedulers returns which gang schedulers are installed, and their features. If it reports that a scheduler's
+	// PodGroups are served, their owner index must already be registered.
+	Schedulers func(context.Context) (schedulers.Set, error)
+	// Volcano reads Volcano's queues and configuration. If it is nil, Live is used.
+	Volcano gang.Get
 	// Route gathers the objects needed to plan the model's HTTPRoute.
 	Route func(context.Context, *workloadv1alpha1.ModelServing) (route.Input, error)
 	// Unread returns a snapshot without the objects of the healthy, unchanged ServingGroups that the planner remembers
@@ -56,15 +56,15 @@ type ModelServings struct {
 func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	s := state.Snapshot{ModelServing: ms}
 	var err error
-	if s.Gang, err = g.Gang(ctx); err != nil {
+	if s.Schedulers, err = g.Schedulers(ctx); err != nil {
 		return s, err
 	}
-	if s.Gang.PodGroups {
+	if s.Schedulers.Volcano.Support.PodGroups {
 		namespace, err := Namespace(ctx, g.Cache, ms.Namespace)
 		if err != nil {
 			return s, err
 		}
-		s.Gang.NamespaceQueue = namespace.Annotations[names.AnnotationQueue]
+		s.Schedulers.Volcano.Support.NamespaceQueue = namespace.Annotations[names.AnnotationQueue]
 	}
 
 	// List the orphans first, so that an object that is adopted between the two lists is not missing from both.
@@ -81,17 +81,15 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if s.Services, err = owned(ctx, g, ms, &corev1.Service{}, &corev1.ServiceList{}); err != nil {
 		return s, err
 	}
-	gangs, err := g.gangs(ctx, &s)
-	if err != nil {
+	if s.Gangs, err = g.gangs(ctx, &s); err != nil {
 		return s, err
 	}
 
 	// Read the route (below) only after the lists above. They show whether the cache has the last write of the route's
 	// Service, so reading the route earlier could return a stale Service unnoticed.
-	if err := g.addScheduler(ctx, &s); err != nil {
+	if err := g.addVolcano(ctx, &s); err != nil {
 		return s, err
 	}
-	s.PodGroups, s.Gang.Scheduler = schedulers.Store(gangs, s.Gang.Scheduler)
 	if s.Route, err = g.Route(ctx, ms); err != nil {
 		return s, err
 	}
@@ -159,7 +157,7 @@ func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapsh
 
 func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error {
 	lists := []client.ObjectList{&appsv1.ControllerRevisionList{}, &corev1.PodList{}, &corev1.ServiceList{}}
-	for _, api := range schedulers.ServedAPIs(gang.Support(s.Gang)) {
+	for _, api := range s.Schedulers.ServedAPIs() {
 		if _, holdQuota := api.(gang.QuotaAPI); !holdQuota {
 			lists = append(lists, api.NewGangList())
 		}

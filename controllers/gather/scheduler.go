@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -20,7 +19,7 @@ import (
 // gangs returns the model's gang objects, such as PodGroups, for all installed schedulers. s must already contain the
 // Pods.
 func (g *ModelServings) gangs(ctx context.Context, s *state.Snapshot) (all []gang.Object, err error) {
-	for _, api := range schedulers.ServedAPIs(gang.Support(s.Gang)) {
+	for _, api := range s.Schedulers.ServedAPIs() {
 		var found []gang.Object
 		if _, holdQuota := api.(gang.QuotaAPI); holdQuota {
 			found, err = g.quotaGangs(ctx, s, api)
@@ -76,27 +75,19 @@ func isOfPods(o gang.Object, pods []*corev1.Pod) bool {
 	})
 }
 
-// addScheduler adds the state of Volcano's queue and configuration to the snapshot, if the model uses Volcano.
-func (g *ModelServings) addScheduler(ctx context.Context, s *state.Snapshot) (err error) {
-	support := gang.Support(s.Gang)
-	set, hasSet := support.Scheduler.(*schedulers.Set)
-	if hasSet {
-		support.Scheduler = nil // Discard the scheduler, which was built before the namespace's queue was known.
+// addVolcano adds the state of Volcano's queue and configuration to the snapshot, if the model uses Volcano.
+func (g *ModelServings) addVolcano(ctx context.Context, s *state.Snapshot) error {
+	support := s.Schedulers.Volcano.Support
+	if !volcano.Enabled(s.ModelServing, support) {
+		return nil
 	}
-	if volcano.Enabled(s.ModelServing, support) {
-		get := g.Scheduler
-		if get == nil {
-			get = func(ctx context.Context, key client.ObjectKey, into gang.Object) error {
-				return g.Live.Get(ctx, key, into)
-			}
+	get := g.Volcano
+	if get == nil {
+		get = func(ctx context.Context, key client.ObjectKey, into gang.Object) error {
+			return g.Live.Get(ctx, key, into)
 		}
-		support.Scheduler, err = volcano.Observe(ctx, get, support, s.ModelServing.Annotations)
 	}
-	if hasSet {
-		updated := *set
-		updated.Scheduler = schedulers.Of(support).Scheduler
-		support.Scheduler = &updated
-	}
-	s.Gang = state.GangSupport(support)
+	observed, err := volcano.Observe(ctx, get, support, s.ModelServing.Annotations)
+	s.Schedulers.Volcano = *observed
 	return err
 }

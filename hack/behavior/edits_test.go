@@ -18,12 +18,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -120,12 +122,13 @@ func (stored storedObjects) upgradeAndEdit(t *testing.T, model string, patch []b
 
 func (stored storedObjects) editModelServing(t *testing.T, ms *workloadv1alpha1.ModelServing, patch []byte) outcome {
 	t.Helper()
+	isNoGang := func(o gang.Object) bool { return !schedulers.IsGang(o) }
 	upgradeTime := ms.CreationTimestamp.AddDate(0, 0, 1)
 	upgrade, err := forecast.Run(forecast.Input{Now: upgradeTime, Snapshot: state.Snapshot{
 		ModelServing: ms, Route: stored.observeRoute(route.ForModelServing(ms), ms.Name),
 		Revisions: ownedBy[*appsv1.ControllerRevision](stored, ms), Pods: ownedBy[*corev1.Pod](stored, ms),
-		Services: ownedBy[*corev1.Service](stored, ms), PodGroups: ownedBy[*schedulingv1beta1.PodGroup](stored, ms),
-		Gang: state.GangSupport{PodGroups: true, SubGroups: true}, Weights: withBoundClaim(ms),
+		Services: ownedBy[*corev1.Service](stored, ms), Gangs: slices.DeleteFunc(ownedBy[gang.Object](stored, ms), isNoGang),
+		Schedulers: gangtest.Volcano(), Weights: withBoundClaim(ms),
 	}})
 	noError(t, err)
 	if got := encode(outcomeOf(upgrade)); got != encode(outcome{}) {

@@ -20,6 +20,12 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
+// Object is any Kubernetes API object.
+type Object interface {
+	metav1.Object
+	runtime.Object
+}
+
 // List is any Kubernetes list object, such as a PodGroupList.
 type List interface {
 	metav1.ListInterface
@@ -75,7 +81,6 @@ type State struct {
 // queue. The methods are pure functions. Information that could not be observed never blocks a model.
 type Scheduler interface {
 	API
-	released
 	// FormsGangs reports whether the model's Pods get gangs from this scheduler if they have the given schedulerName.
 	FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool
 	// WhyNoGangs explains why FormsGangs is false for the model's spec. It returns nil if FormsGangs is true.
@@ -98,17 +103,7 @@ type Scheduler interface {
 	IgnoredInPod(spec *corev1.PodSpec) []Finding
 	// Diagnose explains why a gang is not scheduled. It returns the scheduler's own message, if any, and the obstacles
 	// that the message does not mention. waiting are the Pods that must get nodes together.
-	Diagnose(gang Object, waiting []*corev1.Pod) (message string, obstacles []string)
-}
-
-// Support describes the gang scheduling features that a cluster offers. It has the same fields as state.GangSupport,
-// which documents them and converts to this type.
-type Support struct {
-	PodGroups         bool
-	SubGroups         bool
-	NamespaceQueue    string
-	NoNetworkTopology bool
-	Scheduler         Scheduler
+	Diagnose(gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles)
 }
 
 // Refusal explains why gang scheduling is blocked or not in effect, as the reason and message for a status condition.

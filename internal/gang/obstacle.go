@@ -2,8 +2,6 @@ package gang
 
 import (
 	"slices"
-
-	corev1 "k8s.io/api/core/v1"
 )
 
 // ObstacleKind classifies an Obstacle. The kinds that attribute the problem to a queue come last, from the least to the
@@ -60,24 +58,4 @@ func (all Obstacles) MostSpecific() (kind ObstacleKind) {
 		kind = max(kind, o.Kind)
 	}
 	return kind
-}
-
-// ObstacleClassifier is a Scheduler that knows the kinds of its obstacles. The method is not part of Scheduler, because
-// types in Gangway's released Go API expose that interface.
-type ObstacleClassifier interface {
-	// ClassifyObstacles is like Scheduler.Diagnose, but also returns the kind of each obstacle.
-	ClassifyObstacles(gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles)
-}
-
-// Diagnose is like Scheduler.Diagnose, but also returns the kind of each obstacle. If s is not an ObstacleClassifier,
-// every obstacle is an OtherObstacle.
-func Diagnose(s Scheduler, gang Object, waiting []*corev1.Pod) (message string, obstacles Obstacles) {
-	if classifier, ok := s.(ObstacleClassifier); ok {
-		return classifier.ClassifyObstacles(gang, waiting)
-	}
-	message, texts := s.Diagnose(gang, waiting)
-	for _, text := range texts {
-		obstacles = append(obstacles, Obstacle{Message: text})
-	}
-	return message, obstacles
 }

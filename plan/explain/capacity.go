@@ -15,7 +15,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan"
@@ -63,11 +62,10 @@ func (x *explanation) pendingGroup(g *plan.GroupState, f Finding, shown podprobl
 		return pendingReplica{}, false
 	}
 	w := pendingReplica{finding: f, isServing: g.Serving, blamesQueue: shown.Obstacle.BlamesQueue()}
-	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
-	if main := installed.Main(g.Name, g.PodGroup); main != nil {
-		scheduler := installed.OfGang(main)
+	if main := g.MainGang(); main != nil {
+		scheduler := x.snapshot.Schedulers.OfGang(main)
 		w.pods = podstoschedule.OfGang(scheduler, main, g.Group)
-		_, w.obstacles = gang.Diagnose(scheduler, main, w.pods)
+		_, w.obstacles = scheduler.Diagnose(main, w.pods)
 		w.fewest = firstReplicas(w.pods)
 	} else {
 		for _, r := range g.Replicas {

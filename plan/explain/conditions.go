@@ -10,8 +10,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -101,7 +99,7 @@ func (x *explanation) conditions() []Finding {
 		(c.Reason == workloadv1alpha1.ReasonVolcanoNotInstalled || c.Reason == workloadv1alpha1.ReasonPodGroupsNotServed) {
 		add(Finding{State: "no gang scheduling", Why: []string{c.Message}})
 	}
-	if refusal := schedulers.Of(gang.Support(x.snapshot.Gang)).ForSpec(x.ms).Refusal(); refusal != nil {
+	if refusal := x.snapshot.Schedulers.ForSpec(x.ms).Refusal(); refusal != nil {
 		add(Finding{State: "new Pods cannot be scheduled", Why: []string{refusal.Message}})
 	}
 	// Use the observed condition, because few users are allowed to read the scheduler's configuration.

@@ -12,7 +12,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -43,8 +42,7 @@ func suggestPriority(f *Finding, pods []*corev1.Pod) {
 // addKueue adds details that a ServingGroup's problem does not include: whether it is a rollout's surge replica that lacks quota,
 // and whether waitForPodsReady has evicted the group before.
 func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
-	set := schedulers.Of(gang.Support(x.snapshot.Gang))
-	pods, gangs := podsOf(g.Replicas...), set.OfGroup(g.Name, nil)
+	pods, gangs := podsOf(g.Replicas...), g.AllGangs
 	first := slices.IndexFunc(pods, func(pod *corev1.Pod) bool { return kueue.API.AwaitsQuota(pod) })
 	if first < 0 {
 		if g.Problem != nil {
@@ -53,7 +51,7 @@ func (x *explanation) addKueue(g *plan.GroupState, f *Finding) {
 		return
 	}
 	if g.Problem == nil { // The group is available, and only a role's extra replica is waiting.
-		for scheduler := range set.Quota {
+		for scheduler := range x.snapshot.Schedulers.Quota {
 			if why, _ := scheduler.WhyWaiting(gangs, pods, x.Now); why != nil {
 				f.Why, f.Advice = append(f.Why, why.Message), refusalAdvice(why)
 			}

@@ -17,6 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -306,7 +307,7 @@ func TestModelServing(t *testing.T) {
 					w := f.Pod(name)
 					w.Spec.NodeName, w.Status = "", corev1.PodStatus{Phase: corev1.PodPending}
 				}
-				f.PodGroups[0].Status.Conditions = []schedulingv1beta1.PodGroupCondition{{
+				gangtest.PodGroups(f.Gangs)[0].Status.Conditions = []schedulingv1beta1.PodGroupCondition{{
 					Type: schedulingv1beta1.PodGroupUnschedulableType, Status: corev1.ConditionTrue, Message: "2/2 tasks in gang unschedulable",
 				}}
 			},
@@ -486,8 +487,10 @@ func TestModelServing(t *testing.T) {
 			`,
 		},
 		"Volcano is not installed, and the Gateway does not exist": {
-			ms:     model(1, 1).GatewayRef("gw", "http", "llm.example.local"),
-			change: func(f *fixture.Fixture) { f.Gang.PodGroups, f.PodGroups, f.Route.Installed = false, nil, true },
+			ms: model(1, 1).GatewayRef("gw", "http", "llm.example.local"),
+			change: func(f *fixture.Fixture) {
+				f.Schedulers.Volcano.Support.PodGroups, f.Gangs, f.Route.Installed = false, nil, true
+			},
 			want: `
 				ModelServing "ms" is not Ready: GatewayNotFound: Gateway default/gw does not exist; create it, or correct gatewayRef.name and gatewayRef.namespace
 				ModelServing ms: no gang scheduling

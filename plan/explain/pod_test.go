@@ -245,8 +245,8 @@ func TestHistoryContainsTheEventsOfThePodAndItsUnits(t *testing.T) {
 	f.Pod("ms-0-a-1-0").Failed(f.Now, "Evicted", "")
 	f.AddEvent(f.Pod("ms-0-a-1-0").Obj(), "Pod", "", "Evicted", "low on memory")
 	f.AddEvent(f.Pod("ms-0-a-0-0").Obj(), "Pod", "", "Pulled", "of another Pod")
-	f.AddEvent(f.PodGroups[0], "PodGroup", "", "Unschedulable", "0/2 tasks in gang unschedulable: pod group is ready, 2 Binding, 2 minAvailable")
-	f.AddEvent(f.PodGroups[0], "PodGroup", "", "Unschedulable", "2/2 tasks in gang unschedulable: pod group is not ready, 2 Pending, 2 minAvailable")
+	f.AddEvent(f.Gangs[0], "PodGroup", "", "Unschedulable", "0/2 tasks in gang unschedulable: pod group is ready, 2 Binding, 2 minAvailable")
+	f.AddEvent(f.Gangs[0], "PodGroup", "", "Unschedulable", "2/2 tasks in gang unschedulable: pod group is not ready, 2 Pending, 2 minAvailable")
 	f.Reconcile()
 	a, _ := explain.Pod(f.Snapshot, f.Observed, "ms-0-a-1-0")
 	var got []string

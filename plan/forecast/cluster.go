@@ -59,7 +59,7 @@ func newCluster(in Input) *cluster {
 	for _, api := range schedulers.APIs {
 		c.gangs[api] = new(newObjects[gang.Object](nil))
 	}
-	for _, o := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+	for _, o := range s.Gangs {
 		c.gangs[schedulers.APIOf(o)].put(o)
 	}
 	c.kubelet = newKubelet(c)
@@ -72,14 +72,12 @@ func (c *cluster) snapshot() state.Snapshot {
 	s := state.Snapshot{
 		ModelServing: c.modelServing,
 		Revisions:    c.revisions.list, Pods: c.pods.list, Services: c.services.list,
-		Nodes: c.observed.Nodes, Gang: c.observed.Gang, Route: c.route, Orphans: c.observed.Orphans,
+		Nodes: c.observed.Nodes, Schedulers: c.observed.Schedulers, Route: c.route, Orphans: c.observed.Orphans,
 		Weights: c.observed.Weights,
 	}
-	var gangs []gang.Object
 	for _, of := range c.gangs {
-		gangs = append(gangs, of.list...)
+		s.Gangs = append(s.Gangs, of.list...)
 	}
-	s.PodGroups, s.Gang.Scheduler = schedulers.Store(gangs, s.Gang.Scheduler)
 	return s
 }
 
@@ -175,7 +173,7 @@ func (c *cluster) write(a action.Action) *action.Fault {
 		}
 	}
 	if api := schedulers.APIOf(a.Object); api != nil {
-		return write(c, c.gangs[api], a, a.Object)
+		return write(c, c.gangs[api], a, gang.Object(a.Object))
 	}
 	switch o := a.Object.(type) {
 	case *corev1.Pod:

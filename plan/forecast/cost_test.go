@@ -6,9 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
@@ -35,7 +33,7 @@ func TestLongRolloutsNeedFewPlans(t *testing.T) {
 
 func TestRolloutWithTheGangsOfKubernetesNeedsFewPlans(t *testing.T) {
 	in := settled(t, serving(0).Obj())
-	in.Snapshot.Gang.Scheduler = schedulers.With(gang.Support(in.Snapshot.Gang), kubernetes.Scheduler{Served: true})
+	in.Snapshot.Schedulers.Kubernetes = kubernetes.Scheduler{Served: true}
 	in = settle(t, apply(in, func(w *wrapper) {
 		w.Replicas(30).SchedulerName(corev1.DefaultSchedulerName).MinRoleReplicas("decode", 1)
 	}))

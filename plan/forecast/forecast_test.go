@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -23,7 +24,7 @@ const newImage = "registry.example/llm:2"
 func settled(t testing.TB, ms *workloadv1alpha1.ModelServing) forecast.Input {
 	t.Helper()
 	return settle(t, forecast.Input{
-		Snapshot: state.Snapshot{ModelServing: ms, Gang: state.GangSupport{PodGroups: true, SubGroups: true}, Route: route.ForModelServing(ms)},
+		Snapshot: state.Snapshot{ModelServing: ms, Schedulers: gangtest.Volcano(), Route: route.ForModelServing(ms)},
 		Now:      time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
 	})
 }

@@ -70,7 +70,7 @@ func (c *cluster) advancePods() bool {
 			members[c.gangOf(p)]++
 		}
 	}
-	refused := schedulers.Of(gang.Support(c.observed.Gang)).ForSpec(c.modelServing).Refusal() != nil
+	refused := c.observed.Schedulers.ForSpec(c.modelServing).Refusal() != nil
 	for name := range c.kubelet.starting {
 		pod, ok := c.pods.get(name)
 		if !ok {

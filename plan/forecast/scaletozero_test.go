@@ -65,8 +65,8 @@ func TestModelWakesAsItFellAsleep(t *testing.T) {
 			idle = settle(t, idle)
 			s := idle.Snapshot
 			ready := meta.FindStatusCondition(s.ModelServing.Status.Conditions, workloadv1alpha1.ConditionReady)
-			if (len(s.Pods)+len(s.PodGroups) == 0) != tc.sleeps || (ready.Message == "the model is scaled to zero: no requests") != tc.sleeps {
-				t.Errorf("idle: %d Pods, %d PodGroups, %+v", len(s.Pods), len(s.PodGroups), ready)
+			if (len(s.Pods)+len(s.Gangs) == 0) != tc.sleeps || (ready.Message == "the model is scaled to zero: no requests") != tc.sleeps {
+				t.Errorf("idle: %d Pods, %d PodGroups, %+v", len(s.Pods), len(s.Gangs), ready)
 			}
 			if diff := cmp.Diff(imagesByPod(awake), imagesByPod(reportIdle(t, idle, metav1.ConditionFalse))); diff != "" {
 				t.Errorf("Pods (-before +after):\n%s", diff)

@@ -8,14 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // positionedObject is an object together with its position in its ServingGroup, as parsed from its name. For a
-// PodGroup, role is empty.
+// gang, role is empty.
 type positionedObject struct {
 	replica, index int
 	role           string
@@ -26,7 +25,7 @@ type positionedObject struct {
 // Pod's Service.
 const discoveryIndex = -1
 
-// positionObjects returns all objects with their positions, keyed by group ordinal. It records the Pods and PodGroups
+// positionObjects returns all objects with their positions, keyed by group ordinal. It records the Pods and gangs
 // whose names cannot be parsed as unexpected.
 func (v *View) positionObjects() map[int][]positionedObject {
 	name, groups := v.ModelServing.Name, max(1, int(ptr.Deref(v.ModelServing.Spec.Replicas, 1)))
@@ -55,16 +54,11 @@ func (v *View) positionObjects() map[int][]positionedObject {
 			add(g, positionedObject{r, n, role, service})
 		}
 	}
-	for _, pg := range v.PodGroups {
-		if g, ok := names.GroupOrdinal(name, pg.Name); ok {
-			add(g, positionedObject{object: pg})
-		} else {
-			v.UnexpectedPodGroups = append(v.UnexpectedPodGroups, pg)
-		}
-	}
-	for _, o := range schedulers.Gangs(nil, v.Gang.Scheduler) {
-		if g, ok := podmeta.GroupOfGang(name, o.GetName()); ok {
+	for _, o := range v.Gangs {
+		if g, ok := schedulers.GroupOf(name, o); ok {
 			add(g, positionedObject{object: o})
+		} else {
+			v.UnexpectedGangs = append(v.UnexpectedGangs, o)
 		}
 	}
 	return all
@@ -85,8 +79,6 @@ func (g *Group) addObjects(positioned []positionedObject) {
 			g.Replicas = append(g.Replicas, r)
 		}
 		switch o := at.object.(type) {
-		case *volcano.PodGroup:
-			g.PodGroup = o
 		case *corev1.Service:
 			if at.index == discoveryIndex {
 				r.DiscoveryService = o
@@ -96,6 +88,9 @@ func (g *Group) addObjects(positioned []positionedObject) {
 		case *corev1.Pod:
 			labeled := origin{o.Labels[names.LabelRevision], o.Labels[names.LabelRoleTemplateHash]}
 			r.Pods = append(r.Pods, &Pod{Pod: o, Index: at.index, Ready: IsReady(o), origin: labeled})
+		case gang.Object:
+			g.AllGangs = append(g.AllGangs, o)
 		}
 	}
+	slices.SortFunc(g.AllGangs, schedulers.Compare)
 }

@@ -111,8 +111,8 @@ func (g *Group) commonRevision(revisions *Revisions, pods []rolePod, recoveries 
 	all := func(is func(rolePod) bool) bool {
 		return !slices.ContainsFunc(pods, func(m rolePod) bool { return !is(m) })
 	}
-	if len(g.gangs) > 0 {
-		r := revisions.Get(g.gangs[0].GetLabels()[names.LabelRevision])
+	if len(g.AllGangs) > 0 {
+		r := revisions.Get(g.AllGangs[0].GetLabels()[names.LabelRevision])
 		if r != nil && all(func(m rolePod) bool { return m.couldBeOf(r) }) {
 			return []*Revision{r}
 		}

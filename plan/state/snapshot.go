@@ -11,7 +11,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -26,12 +25,13 @@ type Snapshot struct {
 	// ModelServing is the object to plan for, with the API server's defaults applied.
 	ModelServing *workloadv1alpha1.ModelServing
 
-	// Revisions, Pods, Services and PodGroups are the objects that the ModelServing controls (matched by UID), in no
-	// particular order.
+	// Revisions, Pods and Services are the objects that the ModelServing controls (matched by UID), in no particular
+	// order.
 	Revisions []*appsv1.ControllerRevision
 	Pods      []*corev1.Pod
 	Services  []*corev1.Service
-	PodGroups []*schedulingv1beta1.PodGroup
+	// Gangs are the model's PodGroups and Workloads of all gang schedulers, in no particular order.
+	Gangs []gang.Object
 
 	// Orphans are the ControllerRevisions, Pods, Services and PodGroups that have the ModelServing's label but no
 	// controller.
@@ -46,8 +46,8 @@ type Snapshot struct {
 	// could run, if there is one. An annotation on that Node says whether the cluster has capacity for the move.
 	Nodes map[string]*corev1.Node
 
-	// Gang describes the gang scheduling that the cluster supports.
-	Gang GangSupport
+	// Schedulers holds the features and the state of each gang scheduler.
+	Schedulers schedulers.Set
 
 	// Route holds the objects that the gatewayRef refers to.
 	Route route.Input
@@ -87,27 +87,11 @@ func (s *Snapshot) MissingRevisions() []string {
 			require(hash, names.Revision(ms.Name, hash))
 		}
 	}
-	for _, o := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+	for _, o := range s.Gangs {
 		if hash := o.GetLabels()[names.LabelRevision]; !known[hash] {
 			require(hash, names.Revision(ms.Name, hash))
 		}
 	}
 	slices.Sort(missing)
 	return missing
-}
-
-// GangSupport describes which features the installed Volcano supports, and what is known about the gang scheduler. The
-// zero value means that Volcano is not installed.
-type GangSupport struct {
-	// PodGroups is true if the CRD podgroups.scheduling.volcano.sh is served.
-	PodGroups bool
-	// SubGroups is true if the PodGroup schema has spec.subGroupPolicy (Volcano 1.14 and later).
-	SubGroups bool
-	// NamespaceQueue is the Volcano queue named in the namespace's annotation, or "" if there is none.
-	NamespaceQueue string
-	// NoNetworkTopology is true if the PodGroup schema lacks spec.networkTopology (Volcano before 1.12).
-	NoNetworkTopology bool
-	// Scheduler holds the gang scheduler's queue and configuration, and the gangs of schedulers other than Volcano. It
-	// is nil if none of these were read.
-	Scheduler gang.Scheduler
 }

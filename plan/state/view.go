@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
@@ -23,9 +22,9 @@ type View struct {
 	Revisions *Revisions
 	// Groups are the ServingGroups that have at least one object, sorted by ordinal.
 	Groups []*Group
-	// UnexpectedPods and UnexpectedPodGroups are owned objects whose names do not follow Gangway's naming scheme.
-	UnexpectedPods      []*corev1.Pod
-	UnexpectedPodGroups []*schedulingv1beta1.PodGroup
+	// UnexpectedPods and UnexpectedGangs are owned objects whose names do not follow Gangway's naming scheme.
+	UnexpectedPods  []*corev1.Pod
+	UnexpectedGangs []gang.Object
 	// RequestRole is the role whose entry Pods receive requests: the role in the gatewayRef, or else the first role.
 	RequestRole string
 
@@ -42,14 +41,13 @@ type Group struct {
 	Name    string
 	// Replicas are the role replicas that have at least one object, sorted by role and ordinal.
 	Replicas []*Replica
-	// PodGroup is the group's Volcano PodGroup, or nil if it has none.
-	PodGroup *schedulingv1beta1.PodGroup
+	// AllGangs are the group's gangs of all schedulers, sorted by schedulers.Compare.
+	AllGangs []gang.Object
 	// Removing is true if Gangway is deleting the whole group, and some of its objects still exist. Nothing is created
 	// in the group until they are gone.
 	Removing bool
-	// PodGroupRemoving is true if the objects that Gangway is deleting include one of the group's gangs, for any
-	// scheduler.
-	PodGroupRemoving bool
+	// GangRemoving is true if the objects that Gangway is deleting include one of the group's gangs.
+	GangRemoving bool
 	// TerminatingPods counts the Pods for which Pod.IsTerminating is true, and ActivePods counts the other Pods.
 	ActivePods, TerminatingPods int
 	// Revision is the revision hash of the first active Pod. Mixed is true if other active Pods have a different
@@ -58,9 +56,6 @@ type Group struct {
 	Mixed    bool
 	// HasUnknownPods is true if the labels of some active Pods do not show their revision.
 	HasUnknownPods bool
-
-	// gangs holds the Volcano PodGroup and the gang objects of other schedulers.
-	gangs []gang.Object
 }
 
 // Replica holds the observed objects of a role replica.
@@ -102,17 +97,15 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 
 	positioned := v.positionObjects()
 	slices.SortFunc(v.UnexpectedPods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
-	slices.SortFunc(v.UnexpectedPodGroups, func(a, b *schedulingv1beta1.PodGroup) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(v.UnexpectedGangs, schedulers.Compare)
 	v.RequestRole = engine.RequestRole(ms)
 	v.byRole = ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
 	v.readPairs()
-	set := schedulers.Of(gang.Support(s.Gang))
 	// A large model does not fit into the CPU cache, so each group is processed completely before the next.
 	for _, ordinal := range slices.Sorted(maps.Keys(positioned)) {
 		g := &Group{Ordinal: ordinal, Name: names.Group(ms.Name, ordinal)}
 		v.Groups = append(v.Groups, g)
 		g.addObjects(positioned[ordinal])
-		g.gangs = set.OfGroup(g.Name, g.PodGroup)
 		for _, r := range g.Replicas {
 			r.markRemovals(removals)
 		}
@@ -129,6 +122,14 @@ func (v *View) Group(ordinal int) *Group {
 		return v.Groups[i]
 	}
 	return nil
+}
+
+// MainGang returns the gang that has the group's name, or nil if there is none.
+func (g *Group) MainGang() gang.Object {
+	if len(g.AllGangs) == 0 || g.AllGangs[0].GetName() != g.Name {
+		return nil
+	}
+	return g.AllGangs[0]
 }
 
 // HasPods reports whether the group has any Pods, including terminating ones.
@@ -176,8 +177,8 @@ func (g *Group) summarize(revisions *Revisions, removals removals) {
 	isInRemoval := func(o gang.Object) bool {
 		return !o.GetCreationTimestamp().After(until.Time) && !schedulers.HoldsQuota(o)
 	}
-	if removing && slices.ContainsFunc(g.gangs, isInRemoval) {
-		g.Removing, g.PodGroupRemoving = true, true
+	if removing && slices.ContainsFunc(g.AllGangs, isInRemoval) {
+		g.Removing, g.GangRemoving = true, true
 	}
 	for _, r := range g.Replicas {
 		r.summarize(revisions)

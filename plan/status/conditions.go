@@ -260,7 +260,7 @@ func (r *report) gangScheduling() metav1.Condition {
 		if p := r.gangPending(g); p != nil {
 			return condition(t, false, p.Reason, p.Message)
 		}
-		if scheduled, required := r.gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (!r.hasGang(g) || scheduled < required) {
+		if scheduled, required := r.gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (g.MainGang() == nil || scheduled < required) {
 			waiting = g.Name
 		}
 	}

@@ -156,7 +156,7 @@ const stuckAfter = 30 * time.Second
 // stuckTerminating reports an object that is stuck in Terminating, which blocks its replacement because that needs the
 // same name.
 func (d *diagnoser) stuckTerminating(g *Group) *podproblem.Problem {
-	for _, pg := range d.schedulers().OfGroup(g.Name, g.PodGroup) {
+	for _, pg := range g.AllGangs {
 		if facts.IsEnding(pg, g.Group) && d.isStuck(pg) {
 			return stuckProblem(action.KindOf(pg), pg, "the API server has not removed it")
 		}

@@ -10,7 +10,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/internal/podstoschedule"
@@ -39,7 +38,7 @@ const evaluationTime = 3 * time.Second
 // awaitsEvaluation reports whether Volcano may not have evaluated the complete gang yet, because a Pod was created a
 // moment ago. Volcano reports an incomplete gang as unschedulable, which is not a real problem.
 func (d *diagnoser) awaitsEvaluation(g *Group) bool {
-	if !d.hasGang(g) {
+	if g.MainGang() == nil {
 		return false
 	}
 	var newest metav1.Time
@@ -74,7 +73,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 	}
 	main, scheduler := d.gangOf(g)
 	waiting := podstoschedule.OfGang(scheduler, main, g.Group)
-	message, obstacles := gang.Diagnose(scheduler, main, waiting)
+	message, obstacles := scheduler.Diagnose(main, waiting)
 	if message == "" {
 		for _, r := range g.Replicas {
 			for _, p := range r.Pods {
@@ -165,7 +164,7 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 	if g.ActivePods < scheduler.State(main).MinPods || d.awaitsEvaluation(g) {
 		return nil
 	}
-	_, obstacles := gang.Diagnose(scheduler, main, podstoschedule.OfGang(scheduler, main, g.Group))
+	_, obstacles := scheduler.Diagnose(main, podstoschedule.OfGang(scheduler, main, g.Group))
 	found.Message, found.Obstacle = withObstacles(found.Message, obstacles), obstacles.MostSpecific()
 	return found
 }

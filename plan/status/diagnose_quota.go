@@ -32,8 +32,8 @@ func (d *diagnoser) awaitsQuota(g *Group) *podproblem.Problem {
 	if !facts.HasPod(g.Replicas, func(p *state.Pod) bool { return facts.AwaitsQuota(p) || facts.HasLostQuota(p) }) {
 		return nil
 	}
-	for scheduler := range d.schedulers().Quota {
-		why, recheck := scheduler.WhyWaiting(d.schedulers().OfGroup(g.Name, nil), slices.Collect(g.pods), d.Now)
+	for scheduler := range d.Schedulers.Quota {
+		why, recheck := scheduler.WhyWaiting(g.AllGangs, slices.Collect(g.pods), d.Now)
 		if why != nil {
 			return &podproblem.Problem{Reason: why.Reason, Message: why.Message}
 		}
@@ -80,7 +80,7 @@ func (d *diagnoser) whyOutsideQuota() *gang.Refusal {
 			}
 		}
 	}
-	for scheduler := range d.schedulers().Quota {
+	for scheduler := range d.Schedulers.Quota {
 		if why := scheduler.WhyOutside(d.ModelServing, kept); why != nil {
 			return why
 		}

@@ -25,7 +25,7 @@ func TestGangSchedulingReady(t *testing.T) {
 			reason: "SchedulerHasNoGangs",
 		},
 		"no Volcano": {
-			input:  func(in *Input) { in.GangInstalled = false },
+			input:  func(in *Input) { in.Schedulers.Volcano.Support.PodGroups = false },
 			reason: "VolcanoNotInstalled",
 		},
 		"a new Pod that the scheduler has not processed yet": {

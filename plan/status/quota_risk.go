@@ -62,7 +62,7 @@ func (r *report) evictionRisk() (reason, message string) {
 }
 
 func (r *report) workloadsOf(g *Group) (all []*kueue.Workload) {
-	for _, o := range r.schedulers().OfGroup(g.Name, nil) {
+	for _, o := range g.AllGangs {
 		if w, isWorkload := o.(*kueue.Workload); isWorkload {
 			all = append(all, w)
 		}

@@ -4,36 +4,27 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 )
 
-func (d *diagnoser) schedulers() schedulers.Set {
-	return schedulers.Of(gang.Support{Scheduler: d.Scheduler})
-}
-
 // scheduler returns the gang scheduler that the spec selects.
 func (d *diagnoser) scheduler() gang.Scheduler {
-	return d.schedulers().ForSpec(d.ModelServing)
+	return d.Schedulers.ForSpec(d.ModelServing)
 }
 
 // gangOf returns a ServingGroup's main gang (the gang scheduling object that has the group's name) and the scheduler
 // that handles that gang. Both results are nil if the group has no main gang.
 func (d *diagnoser) gangOf(g *Group) (gang.Object, gang.Scheduler) {
-	main := d.schedulers().Main(g.Name, g.PodGroup)
+	main := g.MainGang()
 	if main == nil {
 		return nil, nil
 	}
-	return main, d.schedulers().OfGang(main)
+	return main, d.Schedulers.OfGang(main)
 }
-
-func (d *diagnoser) hasGang(g *Group) bool { return d.schedulers().Main(g.Name, g.PodGroup) != nil }
 
 // whyNoGangs returns why the spec's ServingGroups are not gang scheduled, or nil if they are.
 func (d *diagnoser) whyNoGangs() *gang.Refusal {
-	installed := d.schedulers()
-	installed.Scheduler = schedulers.Of(gang.Support{PodGroups: d.GangInstalled}).Scheduler
-	return installed.ForSpec(d.ModelServing).WhyNoGangs(d.ModelServing)
+	return d.scheduler().WhyNoGangs(d.ModelServing)
 }
 
 // queueRejects reports a group that needs nodes while its scheduler's queue does not accept Pods.

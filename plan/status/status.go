@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -40,10 +40,8 @@ type Input struct {
 	// CountByLabel is true if names.LabelCounted marks the Pods by which an autoscaler counts the groups.
 	CountByLabel bool
 
-	// GangInstalled is true if the cluster serves Volcano's PodGroups.
-	GangInstalled bool
-	// Scheduler is the gang scheduler; nil if nothing is known about it.
-	Scheduler gang.Scheduler
+	// Schedulers holds the features and the state of each gang scheduler.
+	Schedulers schedulers.Set
 	// Route is the RouteReady condition, or nil if there is no gatewayRef.
 	Route   *metav1.Condition
 	Address string

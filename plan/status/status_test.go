@@ -11,9 +11,9 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
 	volcanogang "github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -21,9 +21,8 @@ import (
 )
 
 var (
-	t0          = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	now         = t0.Add(time.Hour)
-	withVolcano = state.GangSupport{PodGroups: true, SubGroups: true}
+	t0  = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	now = t0.Add(time.Hour)
 )
 
 // fixture is a ModelServing with 2 available groups, each with one prefill replica of an entry and a worker.
@@ -48,7 +47,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	s := &fixture{ms: ms, revisions: revisions, pods: map[string]*gangwaytesting.PodWrapper{}}
 	for g := range 2 {
-		s.podGroups = append(s.podGroups, volcanogang.Desired(ms, gang.TemplateOf(ms, revisions.Update.Template), g, gang.Support(withVolcano)))
+		s.podGroups = append(s.podGroups, volcanogang.Desired(ms, gangtest.Template(ms, revisions.Update.Template), g, gangtest.Volcano().Volcano.Support))
 		for n := range 2 {
 			id := children.PodID{Group: g, Role: "prefill", Index: n}
 			pod := children.Pod(ms, revisions.Update.Template, revisions.Update.Hash, id)
@@ -76,13 +75,16 @@ func (s *fixture) starting(name string) *gangwaytesting.PodWrapper {
 
 // input returns the planner's input when it keeps all groups.
 func (s *fixture) input(change ...func(*Input)) Input {
-	snapshot := state.Snapshot{ModelServing: s.ms, PodGroups: s.podGroups, Gang: withVolcano}
+	snapshot := state.Snapshot{ModelServing: s.ms, Schedulers: gangtest.Volcano()}
+	for _, pg := range s.podGroups {
+		snapshot.Gangs = append(snapshot.Gangs, pg)
+	}
 	for _, w := range s.pods {
 		snapshot.Pods = append(snapshot.Pods, w.Obj())
 	}
 	in := Input{
 		ModelServing: s.ms, Now: now, Update: s.revisions.Update, CurrentRevision: s.revisions.Update.Name,
-		Replicas: 2, ProgressDeadline: 30 * time.Minute, GangInstalled: true,
+		Replicas: 2, ProgressDeadline: 30 * time.Minute, Schedulers: snapshot.Schedulers,
 	}
 	for _, g := range state.NewView(snapshot, s.revisions).Groups {
 		available := true

@@ -9,7 +9,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -19,17 +18,15 @@ func (o *Observer) assumeKueue(s *state.Snapshot) {
 	if kueue.QueueOf(s.ModelServing) == "" {
 		return
 	}
-	support := gang.Support(s.Gang)
-	observed := kueue.Scheduler{Served: slices.Contains(schedulers.ServedAPIs(support), gang.API(kueue.API))}
+	observed := &s.Schedulers.Kueue
 	hasSubmittedPods := slices.ContainsFunc(s.Pods, func(pod *corev1.Pod) bool { return kueue.IsSubmitted(pod) })
 	observed.Enabled = hasSubmittedPods || observed.Served && len(s.Pods) == 0 || kueue.InferSetting(s.ModelServing) == kueue.SettingOn
 
 	if c := meta.FindStatusCondition(s.ModelServing.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil {
 		isWaiting := c.Reason == workloadv1alpha1.ReasonWaitingForQuota || c.Reason == workloadv1alpha1.ReasonKueueUnavailable
-		hasWorkloads := slices.ContainsFunc(schedulers.Of(support).Others, func(o gang.Object) bool { return kueue.API.IsGang(o) })
+		hasWorkloads := slices.ContainsFunc(s.Gangs, func(o gang.Object) bool { return kueue.API.IsGang(o) })
 		if isWaiting && !hasWorkloads && (o.isFiles || len(o.missing.messages) > 0) {
 			observed.Recalled = &gang.Refusal{Queue: kueue.QueueOf(s.ModelServing), Reason: c.Reason, Message: c.Message}
 		}
 	}
-	s.Gang.Scheduler = schedulers.With(support, observed)
 }

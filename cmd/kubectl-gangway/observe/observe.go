@@ -88,24 +88,22 @@ func New(source Source) (*Observer, error) {
 	}, nil
 }
 
-// gangSupport detects which gang schedulers are installed, and which features they support.
-func gangSupport(source Source, ms *workloadv1alpha1.ModelServing) (state.GangSupport, error) {
-	support, err := schedulers.Detect(
+// detectSchedulers detects which gang schedulers are installed, and which features they support.
+func detectSchedulers(source Source, ms *workloadv1alpha1.ModelServing) (schedulers.Set, error) {
+	set, err := schedulers.Detect(
 		func(api gang.API) (bool, error) { return source.HasKind(api.GangKind()) },
 		func(field string) (bool, error) { return source.HasSpecField(volcano.API.GangKind(), field) })
 	// Read Workloads only for models that use Kueue, because many users may not read them.
 	if err == nil && kueue.QueueOf(ms) != "" {
-		var isServed bool
-		isServed, err = source.HasKind(kueue.API.GangKind())
-		support.Scheduler = schedulers.With(support, kueue.Scheduler{Served: isServed})
+		set.Kueue.Served, err = source.HasKind(kueue.API.GangKind())
 	}
-	return state.GangSupport(support), err
+	return set, err
 }
 
 // ModelServing returns the snapshot that the planner needs for a ModelServing.
 func (o *Observer) ModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
 	reader := *o.modelServings
-	reader.Gang = func(context.Context) (state.GangSupport, error) { return gangSupport(o.source, ms) }
+	reader.Schedulers = func(context.Context) (schedulers.Set, error) { return detectSchedulers(o.source, ms) }
 	s, err := reader.Snapshot(ctx, ms)
 	if err != nil {
 		return s, fmt.Errorf("read the objects of ModelServing %q: %w", ms.Name, err)
@@ -156,8 +154,8 @@ func (o *Observer) noteDownload(download *weightsjob.Observed) {
 // assumeQueue recovers the state of a model's Volcano queue from the model's status if the queue could not be read, or
 // is not among the files. Queues are cluster-scoped, so many users may not read them.
 func (o *Observer) assumeQueue(s *state.Snapshot) {
-	v, isVolcano := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler)
-	if !isVolcano || v.Queue.Name == "" {
+	v := &s.Schedulers.Volcano
+	if v.Queue.Name == "" {
 		return
 	}
 	v.RecallBlocker(s.ModelServing.Status.Conditions)

@@ -35,9 +35,12 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -209,13 +212,13 @@ func gatherers(t *testing.T) (*gather.ModelServings, *gather.VLLMServices) {
 	run(t, mgr)
 	modelServings := &gather.ModelServings{
 		Cache: mgr.GetCache(), Live: mgr.GetAPIReader(), Route: routes.ForModelServing,
-		Gang: func(ctx context.Context) (state.GangSupport, error) {
+		Schedulers: func(ctx context.Context) (schedulers.Set, error) {
 			podGroups, err := served.Served(ctx, controllers.PodGroups)
 			if err != nil {
-				return state.GangSupport{}, err
+				return schedulers.Set{}, err
 			}
 			subGroups, err := served.HasSpecField(ctx, controllers.PodGroups, "subGroupPolicy")
-			return state.GangSupport{PodGroups: podGroups, SubGroups: subGroups}, err
+			return gangtest.WithVolcano(volcano.Support{PodGroups: podGroups, SubGroups: subGroups}), err
 		},
 	}
 	vllmServices := &gather.VLLMServices{
@@ -231,7 +234,7 @@ var equivalent = gocmp.Options{
 	cmpopts.EquateEmpty(),
 	// The planner also reads the fields that are not exported, some of whose types this package cannot import.
 	gocmp.Exporter(func(reflect.Type) bool { return true }),
-	byName[*corev1.Pod](), byName[*corev1.Service](), byName[*schedulingv1beta1.PodGroup](), byName[*appsv1.ControllerRevision](),
+	byName[*corev1.Pod](), byName[*corev1.Service](), byName[gang.Object](), byName[*appsv1.ControllerRevision](),
 	gocmp.Comparer(func(a, b *corev1.Node) bool { return a.Name == b.Name }),
 	gocmp.Comparer(func(a, b *corev1.PersistentVolumeClaim) bool {
 		if a == nil || b == nil {
@@ -260,7 +263,7 @@ func TestSnapshotsAreThoseOfTheControllers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(wantMS.Pods) != 6 || len(wantMS.PodGroups) != 2 || len(wantMS.Nodes) != 1 || wantMS.Route.HTTPRoute == nil || !wantMS.Gang.SubGroups {
+	if len(wantMS.Pods) != 6 || len(wantMS.Gangs) != 2 || len(wantMS.Nodes) != 1 || wantMS.Route.HTTPRoute == nil || !wantMS.Schedulers.Volcano.Support.SubGroups {
 		t.Fatalf("the snapshot of the controllers is incomplete: %+v", wantMS)
 	}
 	wantVLLM, err := vllmServices.Snapshot(t.Context(), observed.vllmService)

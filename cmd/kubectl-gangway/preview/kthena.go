@@ -83,7 +83,7 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	}
 	// An object that is already stored is not rejected, but warn if its manifest would be rejected as a new object.
 	end := o.Forecast.End
-	errs, warnings := admission.ModelServing(end.ModelServing, nil, end.Route, end.Gang.PodGroups)
+	errs, warnings := admission.ModelServing(end.ModelServing, nil, end.Route, end.Schedulers.Volcano.Support.PodGroups)
 	for _, w := range warnings {
 		o.Warnings = append(o.Warnings, w.String())
 	}

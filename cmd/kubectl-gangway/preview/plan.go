@@ -198,7 +198,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		return err
 	}
 	p.useFinalClaims(&snapshot.Route)
-	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, snapshot.Route, snapshot.Gang.PodGroups))
+	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, snapshot.Route, snapshot.Schedulers.Volcano.Support.PodGroups))
 	p.after.assumeController(&snapshot.Route) // This comes after the admission check, which must not warn about an assumed controller.
 	if err := p.followSchedules(ctx, &snapshot.Route, ms.Spec.Replicas, o); err != nil {
 		return err

@@ -24,7 +24,6 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/forbidden"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -59,8 +58,7 @@ func (c *simulator) modelServing(ctx context.Context, ms *workloadv1alpha1.Model
 	footprint.AssumePVC(&s.Weights)
 	if end, isSimulated := c.ends[client.ObjectKeyFromObject(ms)]; isSimulated {
 		s.Weights.Job = end.Weights.Job
-		s.Revisions, s.Pods, s.Services = end.Revisions, end.Pods, end.Services
-		s.PodGroups, s.Gang.Scheduler = schedulers.Store(schedulers.Gangs(end.PodGroups, end.Gang.Scheduler), s.Gang.Scheduler)
+		s.Revisions, s.Pods, s.Services, s.Gangs = end.Revisions, end.Pods, end.Services, end.Gangs
 	}
 	return s, err
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -44,7 +45,7 @@ func TestModelServing(t *testing.T) {
 		"gangs-do-not-fit": func(t *testing.T) *fixture.Fixture {
 			f := fixture.New(t, model(20))
 			f.Reconcile()
-			for _, pg := range f.PodGroups {
+			for _, pg := range gangtest.PodGroups(f.Gangs) {
 				pg.Status.Phase = schedulingv1beta1.PodGroupPending
 				pg.Status.Conditions = []schedulingv1beta1.PodGroupCondition{{
 					Type: schedulingv1beta1.PodGroupUnschedulableType, Status: corev1.ConditionTrue, Message: "12/12 tasks in gang unschedulable: 4 Insufficient nvidia.com/gpu",
@@ -85,7 +86,7 @@ func TestModelServing(t *testing.T) {
 		},
 		"deleted-pods": func(t *testing.T) *fixture.Fixture {
 			f := fixture.New(t, model(2)).Converge()
-			f.Pods, f.PodGroups = f.Pods[1:], f.PodGroups[1:]
+			f.Pods, f.Gangs = f.Pods[1:], f.Gangs[1:]
 			return f
 		},
 		"deleting": func(t *testing.T) *fixture.Fixture {

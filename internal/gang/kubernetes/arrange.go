@@ -37,10 +37,6 @@ func (Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gan
 	return &gangs{ms, t.Revision, formatRequiredPods(t.Roles)}
 }
 
-// Gang implements gang.Scheduler. It returns nil, because a ServingGroup can need several Kubernetes PodGroups, and
-// gang.PodGroups can build only one.
-func (Scheduler) Gang(*workloadv1alpha1.ModelServing, gang.Revision) gang.PodGroups { return nil }
-
 // Dissolve implements gang.Scheduler. A PodGroup is kept until its last member is gone, because its finalizer would
 // keep it anyway.
 func (Scheduler) Dissolve(ms *workloadv1alpha1.ModelServing, g gang.Group) gang.Layout {

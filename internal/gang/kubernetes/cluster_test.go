@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	. "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -75,15 +76,12 @@ func (c *cluster) put(o action.Object) { c.objects[c.index(o)] = o }
 
 func (c *cluster) snapshot() state.Snapshot {
 	s := state.Snapshot{
-		ModelServing: c.ms, Route: route.ForModelServing(c.ms), Gang: state.GangSupport{PodGroups: true, SubGroups: true},
+		ModelServing: c.ms, Route: route.ForModelServing(c.ms), Schedulers: gangtest.Volcano(),
 		Revisions: all[*appsv1.ControllerRevision](c), Pods: all[*corev1.Pod](c), Services: all[*corev1.Service](c),
 		Nodes: map[string]*corev1.Node{"node": {Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}}},
 	}
-	if c.served {
-		s.Gang.Scheduler = schedulers.With(gang.Support(s.Gang), kubernetes.Scheduler{Served: true})
-	}
-	gangs := slices.DeleteFunc(all[gang.Object](c), func(o gang.Object) bool { return !schedulers.IsGang(o) })
-	s.PodGroups, s.Gang.Scheduler = schedulers.Store(gangs, s.Gang.Scheduler)
+	s.Schedulers.Kubernetes.Served = c.served
+	s.Gangs = slices.DeleteFunc(all[gang.Object](c), func(o gang.Object) bool { return !schedulers.IsGang(o) })
 	return s
 }
 

@@ -38,9 +38,6 @@ func IsAskedFor(ms *workloadv1alpha1.ModelServing) bool {
 	return Scheduler{Served: true}.FormsGangs(ms, ms.Spec.SchedulerName)
 }
 
-// IsServed reports whether the cluster serves the Kubernetes PodGroup API.
-func (s Scheduler) IsServed() bool { return s.Served }
-
 // FormsGangs implements gang.Scheduler.
 func (s Scheduler) FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool {
 	return s.Served && schedulerName == s.SchedulerName() && ms.Spec.Template.GangPolicy != nil
@@ -131,7 +128,7 @@ func sizeOf(role *workloadv1alpha1.Role) int     { return 1 + int(role.WorkerRep
 // Diagnose implements gang.Scheduler. It prefers a Pod's message, because the scheduler reports the cause only on the
 // Pod for which it found no node. The other Pods and the PodGroup only say that the gang has failed, and the PodGroup
 // does not report even that once it has been scheduled.
-func (s Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
+func (s Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles gang.Obstacles) {
 	pg := o.(*podGroup)
 	if c := meta.FindStatusCondition(pg.Status.Conditions, schedulingv1beta1.PodGroupInitiallyScheduled); c != nil && c.Status == metav1.ConditionFalse {
 		message = c.Message
@@ -147,8 +144,8 @@ func (s Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message strin
 		return s.GangOf(pod) == pg.Name && !ptr.Equal(pod.Spec.Priority, pg.Spec.Priority)
 	}
 	if slices.ContainsFunc(waiting, hasOtherPriority) {
-		obstacles = append(obstacles, "a policy or a new default PriorityClass gave Pods a different priority than their PodGroup; "+
-			"set priorityClassName in all templates")
+		obstacles = append(obstacles, gang.Obstacle{Message: "a policy or a new default PriorityClass gave Pods a different priority than their PodGroup; " +
+			"set priorityClassName in all templates"})
 	}
 	return message, obstacles
 }

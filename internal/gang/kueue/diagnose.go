@@ -176,10 +176,10 @@ func Timeouts(w *Workload) string {
 }
 
 // Diagnose implements gang.Scheduler.
-func (Scheduler) Diagnose(_ gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
+func (Scheduler) Diagnose(_ gang.Object, waiting []*corev1.Pod) (message string, obstacles gang.Obstacles) {
 	if slices.ContainsFunc(waiting, func(pod *corev1.Pod) bool { return IsSubmitted(pod) && !API.AwaitsQuota(pod) }) {
-		obstacles = []string{"Kueue has admitted the Pods, but it grants only quota and does not reserve nodes; " +
-			"it also adds the nodeLabels of its ResourceFlavor to their nodeSelector"}
+		obstacles = gang.Obstacles{{Message: "Kueue has admitted the Pods, but it grants only quota and does not reserve nodes; " +
+			"it also adds the nodeLabels of its ResourceFlavor to their nodeSelector"}}
 	}
 	return "", obstacles
 }

@@ -38,9 +38,6 @@ type Scheduler struct {
 	Recalled *gang.Refusal
 }
 
-// IsServed reports whether the cluster serves Kueue's Workload API.
-func (s Scheduler) IsServed() bool { return s.Served }
-
 // FormsGangs implements gang.Scheduler. It reports whether Kueue support is enabled and the model has a Kueue queue. It
 // does not check whether Kueue is installed (s.Served), so that without Kueue the Pods wait instead of running outside
 // their quota.
@@ -100,6 +97,3 @@ func (Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gan
 func (Scheduler) Dissolve(ms *workloadv1alpha1.ModelServing, g gang.Group) gang.Layout {
 	return arranger{ms: ms}.Arrange(g)
 }
-
-// Gang implements gang.Scheduler. Gangway does not create Workloads, so there is nothing to build.
-func (Scheduler) Gang(*workloadv1alpha1.ModelServing, gang.Revision) gang.PodGroups { return nil }

@@ -18,7 +18,7 @@ import (
 // API uses Volcano's PodGroups as gangs.
 var API gang.API = PodGroupAPI{}
 
-// PodGroup is Volcano's PodGroup. The fields for gangs in Gangway's released Go API have this type.
+// PodGroup is Volcano's PodGroup. Other packages use this name, because only this package imports Volcano's API.
 type PodGroup = schedulingv1beta1.PodGroup
 
 // PodGroupAPI implements gang.API for Volcano's PodGroups.

@@ -15,13 +15,13 @@ import (
 
 // Enabled reports whether a model's ServingGroups get Volcano PodGroups, which requires that its schedulerName is
 // Volcano and that Volcano is installed.
-func Enabled(ms *workloadv1alpha1.ModelServing, support gang.Support) bool {
+func Enabled(ms *workloadv1alpha1.ModelServing, support Support) bool {
 	return (&Scheduler{Support: support}).FormsGangs(ms, ms.Spec.SchedulerName)
 }
 
 // Desired returns the PodGroup for a ServingGroup whose Pods are created from t. If the installed PodGroup CRD does not
 // support subGroupPolicy, minTaskMember specifies each role's number of Pods instead.
-func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, support gang.Support) *schedulingv1beta1.PodGroup {
+func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, support Support) *schedulingv1beta1.PodGroup {
 	name := podmeta.Group(ms.Name, group)
 	pg := &schedulingv1beta1.PodGroup{
 		TypeMeta:   metav1.TypeMeta{APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup"},

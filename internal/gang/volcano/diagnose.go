@@ -12,13 +12,7 @@ import (
 )
 
 // Diagnose implements gang.Scheduler.
-func (s *Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
-	message, classified := s.ClassifyObstacles(o, waiting)
-	return message, classified.Messages()
-}
-
-// ClassifyObstacles implements gang.ObstacleClassifier.
-func (s *Scheduler) ClassifyObstacles(o gang.Object, waiting []*corev1.Pod) (message string, obstacles gang.Obstacles) {
+func (s *Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles gang.Obstacles) {
 	pg := o.(*schedulingv1beta1.PodGroup)
 	group, role := pg.Spec.NetworkTopology, (*schedulingv1beta1.NetworkTopologySpec)(nil)
 	if len(pg.Spec.SubGroupPolicy) > 0 {

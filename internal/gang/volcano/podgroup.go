@@ -8,8 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// podGroups implements gang.Gang and gang.PodGroups. It builds the Volcano PodGroups for the ServingGroups of one
-// revision.
+// podGroups implements gang.Gang. It builds the Volcano PodGroups for the ServingGroups of one revision.
 type podGroups struct {
 	ms      *workloadv1alpha1.ModelServing
 	desired *schedulingv1beta1.PodGroup
@@ -17,18 +16,6 @@ type podGroups struct {
 
 // GangFor implements gang.Scheduler.
 func (s *Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
-	return s.podGroups(ms, t)
-}
-
-// Gang implements gang.Scheduler.
-func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Revision) gang.PodGroups {
-	if !Enabled(ms, s.Support) {
-		return nil
-	}
-	return s.podGroups(ms, gang.TemplateOf(ms, t))
-}
-
-func (s *Scheduler) podGroups(ms *workloadv1alpha1.ModelServing, t gang.Template) *podGroups {
 	desired := Desired(ms, t, 0, s.Support)
 	// Match what an older CRD would store. Otherwise the PodGroup would be updated in every reconciliation.
 	switch topology := desired.Spec.NetworkTopology; {
@@ -50,20 +37,18 @@ func (*Scheduler) Dissolve(_ *workloadv1alpha1.ModelServing, g gang.Group) gang.
 func (p *podGroups) Arrange(g gang.Group) gang.Layout {
 	switch {
 	case len(g.Objects) == 0 && !g.Emptying:
-		return gang.Layout{Create: []gang.Object{p.New(g.Ordinal)}}
+		return gang.Layout{Create: []gang.Object{ForGroup(p.desired, p.ms, g.Ordinal)}}
 	case len(g.Objects) == 0 || g.Objects[0].GetDeletionTimestamp() != nil:
 		return gang.Layout{Waits: true}
 	}
-	if updated, changed := p.Update(g.Objects[0]); changed {
+	if updated, changed := p.update(g.Objects[0].(*PodGroup)); changed {
 		return gang.Layout{Update: []gang.Object{updated}}
 	}
 	return gang.Layout{}
 }
 
-func (p *podGroups) New(group int) gang.Object { return ForGroup(p.desired, p.ms, group) }
-
-func (p *podGroups) Update(current gang.Object) (updated gang.Object, changed bool) {
-	pg, desired := current.(*PodGroup), p.desired
+func (p *podGroups) update(pg *PodGroup) (updated *PodGroup, changed bool) {
+	desired := p.desired
 	if desired.Spec.PriorityClassName != "" && isKeptOut(pg) {
 		desired = ptr.To(*desired)
 		desired.Spec.MinResources = nil

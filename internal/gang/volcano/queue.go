@@ -77,7 +77,7 @@ const (
 	maxQueueDepth = 10
 )
 
-func queueName(annotations map[string]string, support gang.Support) string {
+func queueName(annotations map[string]string, support Support) string {
 	return cmp.Or(annotations[podmeta.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue)
 }
 

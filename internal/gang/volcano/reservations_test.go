@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
@@ -75,13 +74,13 @@ func TestWhatHoldsAQueue(t *testing.T) {
 			}
 			diagnose := func(s *volcano.Scheduler, phase schedulingv1beta1.PodGroupPhase) string {
 				_, obstacles := s.Diagnose(waitingGang("a", "small", "q", phase, 4), nil)
-				return strings.Join(obstacles, "; ")
+				return strings.Join(obstacles.Messages(), "; ")
 			}
 			got := diagnose(s, "Pending")
 			if !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") || strings.Contains(got, "secret") {
 				t.Errorf("got %q, want %q and nothing of the namespace secret", got, tc.want)
 			}
-			_, classified := gang.Diagnose(s, waitingGang("a", "small", "q", "Pending", 4), nil)
+			_, classified := s.Diagnose(waitingGang("a", "small", "q", "Pending", 4), nil)
 			if advice := volcano.Advice(classified.MostSpecific()); (advice == "") != (got == "") {
 				t.Errorf("the advice for %q is %q", got, advice)
 			}
@@ -90,7 +89,7 @@ func TestWhatHoldsAQueue(t *testing.T) {
 			if recalled := diagnose(user, "Pending"); recalled != got {
 				t.Errorf("recalled %q, want %q", recalled, got)
 			}
-			if _, recalled := gang.Diagnose(user, waitingGang("a", "small", "q", "Pending", 4), nil); !slices.Equal(recalled, classified) {
+			if _, recalled := user.Diagnose(waitingGang("a", "small", "q", "Pending", 4), nil); !slices.Equal(recalled, classified) {
 				t.Errorf("recalled the obstacles %v, want %v", recalled, classified)
 			}
 			pod := &corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: "not ready"}}}}

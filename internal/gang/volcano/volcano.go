@@ -21,10 +21,22 @@ import (
 // Scheduler implements gang.Scheduler for Volcano, as observed for one model.
 type Scheduler struct {
 	PodGroupAPI
-	Support gang.Support
+	Support Support
 	Queue   Queue
 	// Config is the Volcano scheduler's configuration, or nil if it is unknown.
 	Config *Config
+}
+
+// Support describes the features of the installed Volcano. The zero value means that Volcano is not installed.
+type Support struct {
+	// PodGroups is true if the CRD podgroups.scheduling.volcano.sh is served.
+	PodGroups bool
+	// SubGroups is true if the PodGroup schema has spec.subGroupPolicy (Volcano 1.14 and later).
+	SubGroups bool
+	// NoNetworkTopology is true if the PodGroup schema lacks spec.networkTopology (Volcano before 1.12).
+	NoNetworkTopology bool
+	// NamespaceQueue is the queue named in the annotation of the model's namespace, or "" if there is none.
+	NamespaceQueue string
 }
 
 // FormsGangs implements gang.Scheduler.
@@ -45,20 +57,20 @@ func (s *Scheduler) WhyNoGangs(ms *workloadv1alpha1.ModelServing) *gang.Refusal 
 	}
 }
 
-// Support returns the features that the installed PodGroup CRD supports. hasField reports whether the CRD's spec has a
-// field.
-func Support(hasField func(string) (bool, error)) (gang.Support, error) {
+// DetectSupport returns the features that the installed PodGroup CRD supports. hasField reports whether the CRD's spec
+// has a field.
+func DetectSupport(hasField func(string) (bool, error)) (Support, error) {
 	subGroups, err := hasField("subGroupPolicy")
 	if err != nil || subGroups {
-		return gang.Support{PodGroups: true, SubGroups: subGroups}, err
+		return Support{PodGroups: true, SubGroups: subGroups}, err
 	}
 	topology, err := hasField("networkTopology")
-	return gang.Support{PodGroups: true, NoNetworkTopology: !topology}, err
+	return Support{PodGroups: true, NoNetworkTopology: !topology}, err
 }
 
 // Observe reads Volcano's configuration, and the queue that a model's annotations select. Missing permissions and
 // missing APIs are not errors. The returned Scheduler is usable even if there is an error.
-func Observe(ctx context.Context, get gang.Get, support gang.Support, annotations map[string]string) (*Scheduler, error) {
+func Observe(ctx context.Context, get gang.Get, support Support, annotations map[string]string) (*Scheduler, error) {
 	s := &Scheduler{Support: support}
 	if err := s.Queue.read(ctx, get, queueName(annotations, support)); err != nil {
 		return s, err

@@ -25,9 +25,9 @@ import (
 )
 
 var (
-	v111 = gang.Support{PodGroups: true, NoNetworkTopology: true}
-	v112 = gang.Support{PodGroups: true}
-	v114 = gang.Support{PodGroups: true, SubGroups: true}
+	v111 = volcano.Support{PodGroups: true, NoNetworkTopology: true}
+	v112 = volcano.Support{PodGroups: true}
+	v114 = volcano.Support{PodGroups: true, SubGroups: true}
 )
 
 const everything = `actions: "enqueue, allocate, preempt, backfill"
@@ -71,7 +71,7 @@ func TestIgnored(t *testing.T) {
 	but := func(old, replacement string) string { return strings.Replace(everything, old, replacement, 1) }
 	for name, tc := range map[string]struct {
 		ms      *ModelServingWrapper
-		support gang.Support
+		support volcano.Support
 		config  string
 		want    string
 		certain bool
@@ -122,7 +122,7 @@ func TestIgnored(t *testing.T) {
 }
 
 // newPodGroup returns the PodGroup for the first role of a model, and a function that plans the writes for it.
-func newPodGroup(ms *workloadv1alpha1.ModelServing, support gang.Support) (func(gang.Object) gang.Layout, *volcano.PodGroup) {
+func newPodGroup(ms *workloadv1alpha1.ModelServing, support volcano.Support) (func(gang.Object) gang.Layout, *volcano.PodGroup) {
 	g := (&volcano.Scheduler{Support: support}).GangFor(ms, gang.Template{Roles: []gang.Role{{Role: &ms.Spec.Template.Roles[0], Required: 2}}})
 	arrange := func(pg gang.Object) gang.Layout { return g.Arrange(gang.Group{Objects: []gang.Object{pg}}) }
 	return arrange, g.Arrange(gang.Group{}).Create[0].(*volcano.PodGroup)
@@ -148,7 +148,7 @@ func TestMinResourcesDoNotKeepAPriorityOutOfItsQueue(t *testing.T) {
 
 func TestPodGroupOfAnOlderCRDNeedsNoUpdate(t *testing.T) {
 	ms := Sample().Topology(&workloadv1alpha1.NetworkTopologySpec{HighestTierName: "rack"}, nil).Obj()
-	for support, stored := range map[gang.Support]*schedulingv1beta1.NetworkTopologySpec{
+	for support, stored := range map[volcano.Support]*schedulingv1beta1.NetworkTopologySpec{
 		v111: nil, v112: {Mode: "hard", HighestTierAllowed: ptr.To(1)}, v114: {Mode: "hard", HighestTierName: "rack"},
 	} {
 		arrange, pg := newPodGroup(ms, support)
@@ -189,7 +189,7 @@ func TestQueues(t *testing.T) {
 			return r.Message
 		}
 		_, obstacles := s.Diagnose(&schedulingv1beta1.PodGroup{}, []*corev1.Pod{pod, pod})
-		return strings.Join(obstacles, "; ")
+		return strings.Join(obstacles.Messages(), "; ")
 	}
 	const full = `queue "full" has too little cpu left: the Pods need 2 of its capability of 4`
 	for name, want := range map[string]string{

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -19,7 +20,7 @@ func TestConcurrentPlansOfSharedObjects(t *testing.T) {
 	for seed := range uint64(10) {
 		g := gangwaytesting.NewSpecGenerator(seed)
 		in := forecast.Input{
-			Snapshot: state.Snapshot{ModelServing: gangwaytesting.ParseSpec("llm", g.Spec()), Gang: state.GangSupport{PodGroups: true, SubGroups: true}},
+			Snapshot: state.Snapshot{ModelServing: gangwaytesting.ParseSpec("llm", g.Spec()), Schedulers: gangtest.Volcano()},
 			Now:      time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
 		}
 		for range 4 {

@@ -53,7 +53,7 @@ type Model struct {
 	// name a known revision.
 	Recognized bool
 
-	Schedulers schedulers.Set
+	Schedulers *schedulers.Set
 	// Refusal, if not nil, is why the scheduler would not accept new Pods, so that a deleted Pod would not come back.
 	Refusal *gang.Refusal
 	// QuotaExceeded is true if a quota rejected a Pod in the previous reconciliation.
@@ -131,11 +131,11 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	stuck := findStuck(&s, clock)
 	s.Revisions, s.Pods = history.Objects, stuck.without(s.Pods)
 	stuck.withoutGangs(&s)
-	progressing, gangs := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing), schedulers.Of(gang.Support(s.Gang))
+	progressing := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing)
 	m := &Model{
 		ModelServing: ms, View: memo.view(s, revisions), Clock: clock, Stuck: stuck,
 		Revisions: revisions, Update: revisions.Update, History: history,
-		Schedulers: gangs, Refusal: gangs.ForSpec(ms).Refusal(),
+		Schedulers: &s.Schedulers, Refusal: s.Schedulers.ForSpec(ms).Refusal(),
 		QuotaExceeded: progressing != nil && progressing.Reason == workloadv1alpha1.ReasonQuotaExceeded,
 		CreationFails: progressing != nil && slices.Contains(creationFailures, progressing.Reason),
 		Paused:        rollout.IsPaused(&ms.Spec),

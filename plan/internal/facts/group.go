@@ -10,7 +10,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -39,7 +38,7 @@ type Group struct {
 // ReadGroup returns the facts about a group.
 func (m *Model) ReadGroup(observed *Observed) Group {
 	g := Group{Observed: observed, Recoveries: m.recoveries[observed.Name], Serving: m.View.IsServing(observed, nil), Remembered: m.memo.has(observed)}
-	g.Gangs, g.Gang = m.Schedulers.OfGroup(g.Name, g.PodGroup), m.Schedulers.Main(g.Name, g.PodGroup)
+	g.Gangs, g.Gang = g.AllGangs, g.MainGang()
 	if slices.ContainsFunc(g.Gangs, holdsQuota) {
 		g.QuotaGangs = slices.DeleteFunc(slices.Clone(g.Gangs), func(o gang.Object) bool { return !holdsQuota(o) })
 		g.Gangs = slices.DeleteFunc(slices.Clone(g.Gangs), holdsQuota)
@@ -94,14 +93,6 @@ func (g *Group) GangHash() string {
 		return ""
 	}
 	return g.Gang.GetLabels()[names.LabelRevision]
-}
-
-// UnexpectedGangs returns the gangs whose names do not match any group of the model.
-func (m *Model) UnexpectedGangs() []gang.Object {
-	return append(schedulers.Gangs(m.View.UnexpectedPodGroups, nil), slices.DeleteFunc(slices.Clone(m.Schedulers.Others), func(o gang.Object) bool {
-		_, expected := podmeta.GroupOfGang(m.Name, o.GetName())
-		return expected
-	})...)
 }
 
 // IsEnding reports whether one of a group's gangs is terminating and about to disappear. It is false for a deleted gang

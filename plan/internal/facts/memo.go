@@ -26,21 +26,16 @@ type Memo struct {
 // basis holds the inputs that the writes for a cached group depend on. The Memo is reset when these inputs change. They
 // do not include the group's own objects, or the choice of Pods that Services and autoscalers select.
 type basis struct {
-	ms        *workloadv1alpha1.ModelServing
-	revisions sets.Set[*appsv1.ControllerRevision]
-	gang      state.GangSupport
+	ms         *workloadv1alpha1.ModelServing
+	revisions  sets.Set[*appsv1.ControllerRevision]
+	schedulers schedulers.Set
 }
 
 func (b *basis) holdsFor(s *state.Snapshot) bool {
 	ms := s.ModelServing
 	return b.ms != nil && b.ms.UID == ms.UID && maps.Equal(b.ms.Labels, ms.Labels) && maps.Equal(b.ms.Annotations, ms.Annotations) &&
 		len(b.revisions) == len(s.Revisions) && b.revisions.HasAll(s.Revisions...) &&
-		reflect.DeepEqual(&b.ms.Spec, &ms.Spec) && reflect.DeepEqual(b.gang, withoutGangs(s.Gang))
-}
-
-func withoutGangs(support state.GangSupport) state.GangSupport {
-	_, support.Scheduler = schedulers.Store(nil, support.Scheduler)
-	return support
+		reflect.DeepEqual(&b.ms.Spec, &ms.Spec) && reflect.DeepEqual(&b.schedulers, &s.Schedulers)
 }
 
 // steadyGroup is a cached group that was healthy and needed no write.
@@ -55,7 +50,7 @@ type steadyGroup struct {
 // unchanged.
 func (m *Memo) Prepare(s state.Snapshot) {
 	if !m.basis.holdsFor(&s) {
-		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), withoutGangs(s.Gang)}, map[int]*steadyGroup{}, map[any]*steadyGroup{}}
+		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), s.Schedulers}, map[int]*steadyGroup{}, map[any]*steadyGroup{}}
 	}
 }
 
@@ -72,8 +67,7 @@ func (m *Memo) unread(s state.Snapshot) state.Snapshot {
 	for _, g := range m.byOrdinal {
 		g.found = 0
 	}
-	s.Pods, s.Services = unknown(m, s.Pods), unknown(m, s.Services)
-	s.PodGroups, s.Gang.Scheduler = schedulers.Store(unknown(m, schedulers.Gangs(s.PodGroups, s.Gang.Scheduler)), s.Gang.Scheduler)
+	s.Pods, s.Services, s.Gangs = unknown(m, s.Pods), unknown(m, s.Services), unknown(m, s.Gangs)
 	return s
 }
 
@@ -150,7 +144,7 @@ func (m *Memo) Note(g *Group, rests bool) {
 
 func (m *Memo) add(group *Group) {
 	g := &steadyGroup{Group: group.Observed}
-	for _, o := range slices.Concat(group.Gangs, group.QuotaGangs) {
+	for _, o := range group.AllGangs {
 		g.objects, m.byObject[o] = append(g.objects, o), g
 	}
 	for _, r := range g.Replicas {

@@ -128,11 +128,10 @@ func (s *Stuck) withoutGangs(snapshot *state.Snapshot) {
 	if len(s.Pods) == 0 {
 		return
 	}
-	gangs := slices.DeleteFunc(schedulers.Gangs(snapshot.PodGroups, snapshot.Gang.Scheduler), func(o gang.Object) bool {
+	snapshot.Gangs = slices.DeleteFunc(slices.Clone(snapshot.Gangs), func(o gang.Object) bool {
 		isMember := func(p *corev1.Pod) bool { return schedulers.APIOf(o).GangOf(p) == o.GetName() }
 		isInGroup := func(p *corev1.Pod) bool { return p.Labels[names.LabelGroup] == o.GetLabels()[names.LabelGroup] }
 		isKept := o.GetDeletionTimestamp() != nil && schedulers.StateOf(o).OutlivesDeletion
 		return isKept && slices.ContainsFunc(s.Pods, isMember) && !slices.ContainsFunc(snapshot.Pods, isInGroup)
 	})
-	snapshot.PodGroups, snapshot.Gang.Scheduler = schedulers.Store(gangs, snapshot.Gang.Scheduler)
 }

@@ -35,6 +35,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/avoidnodes"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -292,8 +294,10 @@ func additional(o *outcome) (all []proposal) {
 // regroup proposes to recreate the role replicas whose Pods are pending in the wrong gang, because an existing Pod
 // cannot move to another gang.
 func regroup(o *outcome) (all []proposal) {
+	// With Volcano, a group has only one gang.
+	hasOtherGangs := slices.ContainsFunc(o.View.Gangs, func(g gang.Object) bool { return !volcano.API.IsGang(g) })
 	for _, g := range o.Groups {
-		mayBeMisplaced := !g.Available && len(o.Schedulers.Others) > 0 || !g.Remembered && g.HasPod(facts.AwaitsQuota)
+		mayBeMisplaced := !g.Available && hasOtherGangs || !g.Remembered && g.HasPod(facts.AwaitsQuota)
 		if !mayBeMisplaced || !g.IsKept() || g.Target() == nil {
 			continue
 		}

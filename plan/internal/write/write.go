@@ -87,7 +87,7 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 
 	strays := writer{drainer: drainer{o: o}}
 	strays.deleteSinglePods(func(arbiter.Proposal) bool { return true })
-	for _, pg := range o.UnexpectedGangs() {
+	for _, pg := range o.View.UnexpectedGangs {
 		strays.delete(pg, arbiter.ReasonUnwanted)
 	}
 	add("unexpected", action.Stages(strays.deletes))
@@ -189,7 +189,7 @@ func (w *writer) deleteNonPodObjects() {
 		}
 	}
 	for _, pg := range g.Gangs {
-		if pg.GetDeletionTimestamp() == nil && (g.IsDeleted() || g.PodGroupRemoving) {
+		if pg.GetDeletionTimestamp() == nil && (g.IsDeleted() || g.GangRemoving) {
 			reason := cmp.Or(g.Reason(nil), w.earlier[removalKey{group: g.Name}].Reason, reasonFinishRemoval)
 			w.last = append(w.last, action.Action{Verb: action.Delete, Object: pg, Reason: reason})
 		}

@@ -149,10 +149,10 @@ func (w *world) clusterState(model client.Object) validating.ClusterState {
 	switch v, _ := model.(*aiinfrav1alpha1.VLLMService); {
 	case settings.NoVolcano:
 	case isModelServing && ms.Spec.SchedulerName == names.SchedulerVolcano:
-		scheduler := w.volcano(ms.Annotations).Scheduler
+		scheduler := w.volcano(ms.Annotations)
 		s.QueueRefusal, s.SchedulerIgnores = scheduler.Refusal(), scheduler.Ignored(ms)
 	case !isModelServing && v.Spec.SchedulerName == names.SchedulerVolcano:
-		scheduler := w.volcano(v.Spec.PodAnnotations).Scheduler
+		scheduler := w.volcano(v.Spec.PodAnnotations)
 		s.QueueRefusal, s.SchedulerIgnores = scheduler.Refusal(), scheduler.IgnoredInPod(&vllm.Deployment(v).Spec.Template.Spec)
 	}
 	if settings.DryRuns {
@@ -211,10 +211,10 @@ func (w *world) claim(name string) *corev1.PersistentVolumeClaim {
 }
 
 // volcano returns the scheduler as it is observed for a model with some annotations.
-func (w *world) volcano(annotations map[string]string) gang.Support {
+func (w *world) volcano(annotations map[string]string) *volcano.Scheduler {
 	settings := w.settings()
 	if settings.NoVolcano {
-		return gang.Support{}
+		return &volcano.Scheduler{}
 	}
 	read := func(_ context.Context, key types.NamespacedName, into gang.Object) error {
 		if configMap, isConfig := into.(*corev1.ConfigMap); isConfig {
@@ -228,13 +228,12 @@ func (w *world) volcano(annotations map[string]string) gang.Support {
 		}
 		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 	}
-	support := gang.Support{PodGroups: true, SubGroups: true}
+	support := volcano.Support{PodGroups: true, SubGroups: true}
 	scheduler, err := volcano.Observe(w.t.Context(), read, support, annotations)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	support.Scheduler = scheduler
-	return support
+	return scheduler
 }
 
 func (w *world) policyState(policy client.Object) validating.PolicyState {

@@ -14,7 +14,6 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -79,10 +78,10 @@ func (w *world) snapshotOf(ms *workloadv1alpha1.ModelServing, before *deployment
 	if s.ModelServing != nil {
 		ms.Status, ms.Generation = s.ModelServing.Status, s.ModelServing.Generation+1
 	}
-	s.ModelServing, s.Gang, s.Route = ms, state.GangSupport(w.volcano(ms.Annotations)), w.routeInput(ms)
+	s.ModelServing, s.Schedulers, s.Route = ms, schedulers.Set{Volcano: *w.volcano(ms.Annotations)}, w.routeInput(ms)
 	s.Route.Service, s.Route.HTTPRoute = before.route.Service, before.route.HTTPRoute
 	if k := w.settings().Kueue; k.Enabled {
-		s.Gang.Scheduler = schedulers.With(gang.Support(s.Gang), k.scheduler())
+		s.Schedulers.Kueue = k.scheduler()
 	}
 	if ms.Spec.Weights != nil {
 		s.Weights.Claim = w.claim(ms.Spec.Weights.ClaimName)
@@ -166,8 +165,8 @@ func (d *deployment) objects() (all []client.Object) {
 		for _, service := range end.Services {
 			all = append(all, service)
 		}
-		if len(end.PodGroups) > 0 {
-			all = append(all, end.PodGroups[0])
+		if len(end.Gangs) > 0 {
+			all = append(all, end.Gangs[0])
 		}
 	}
 	if d.workload != nil {

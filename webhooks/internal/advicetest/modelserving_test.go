@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 )
 
 const (
@@ -177,7 +178,7 @@ var modelServingEntries = []entry{
 // inGang returns a harm that the PodGroup of a ServingGroup shows.
 func inGang(check func(*world, *volcano.PodGroup) error) harm {
 	return func(w *world) error {
-		if gangs := w.deploy("model").forecast.End.PodGroups; len(gangs) > 0 {
+		if gangs := gangtest.PodGroups(w.deploy("model").forecast.End.Gangs); len(gangs) > 0 {
 			return check(w, gangs[0])
 		}
 		return errors.New("there is no gang")

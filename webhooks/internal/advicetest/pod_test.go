@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -126,7 +127,7 @@ func strangerInGang(w *world) error {
 		return nil
 	case !metav1.IsControlledBy(pod, d.model):
 		return errors.New("the model does not control a Pod of its gang")
-	case !slices.ContainsFunc(d.forecast.End.PodGroups, func(pg *volcano.PodGroup) bool { return pg.Name == group }):
+	case !slices.ContainsFunc(gangtest.PodGroups(d.forecast.End.Gangs), func(pg *volcano.PodGroup) bool { return pg.Name == group }):
 		return fmt.Errorf("%s is no gang of the model", group)
 	}
 	return nil

@@ -89,7 +89,7 @@ func (r *reader) getCRD(name string, into client.Object) error {
 	}
 	// The webhooks read only Volcano's schema, and only the fields that reveal its features.
 	spec := apiextensionsv1.JSONSchemaProps{Properties: map[string]apiextensionsv1.JSONSchemaProps{}}
-	_, err = volcano.Support(func(field string) (bool, error) {
+	_, err = volcano.DetectSupport(func(field string) (bool, error) {
 		hasField, err := r.source.HasSpecField(kind, field)
 		if hasField {
 			spec.Properties[field] = apiextensionsv1.JSONSchemaProps{}

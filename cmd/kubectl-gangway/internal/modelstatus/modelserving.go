@@ -47,7 +47,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	if update != nil && (update.Status == metav1.ConditionTrue || slices.ContainsFunc(x.Groups, isOutdated)) {
 		m.Rollout = update.Message
 	}
-	t := tree{ms: ms, writes: plannedWrites(x.Sequences), gangs: schedulers.Of(gang.Support(s.Gang))}
+	t := tree{ms: ms, writes: plannedWrites(x.Sequences)}
 	for i := range x.Groups {
 		m.Parts = append(m.Parts, t.group(&x.Groups[i]))
 	}
@@ -68,7 +68,7 @@ func existingObjects(s state.Snapshot) []Part {
 	for _, p := range s.Pods {
 		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision])))
 	}
-	for _, pg := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+	for _, pg := range s.Gangs {
 		parts = append(parts, object(action.KindOf(pg), pg, Exists, true))
 	}
 	for _, service := range s.Services {
@@ -95,7 +95,6 @@ func plannedWrites(sequences []action.Sequence) map[string]action.Verb {
 type tree struct {
 	ms     *workloadv1alpha1.ModelServing
 	writes map[string]action.Verb
-	gangs  schedulers.Set
 }
 
 // add appends p to parts. If the planner is about to create or delete the object, p is shown as Missing or Deleting. A
@@ -137,10 +136,10 @@ func (t tree) group(g *plan.GroupState) Part {
 	case g.Outdated:
 		out.State = Outdated
 	}
-	if t.gangs.Main(g.Name, g.PodGroup) == nil {
+	if g.MainGang() == nil {
 		t.add(&out.Parts, Part{Kind: "PodGroup", Name: g.Name})
 	}
-	for _, pg := range t.gangs.OfGroup(g.Name, g.PodGroup) {
+	for _, pg := range g.AllGangs {
 		t.add(&out.Parts, podGroup(pg, g.Group))
 	}
 	for _, role := range t.roles(g) {

@@ -64,7 +64,7 @@ func (r *runner) readVolcano(ctx context.Context, c *manifest.Cluster) error {
 	get := func(ctx context.Context, key client.ObjectKey, into gang.Object) error {
 		return r.client.Get(ctx, key, into)
 	}
-	scheduler, err := volcano.Observe(ctx, get, gang.Support{PodGroups: true, SubGroups: true}, nil)
+	scheduler, err := volcano.Observe(ctx, get, volcano.Support{PodGroups: true, SubGroups: true}, nil)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package gang_test
+package volcano_test
 
 import (
 	"os"
@@ -14,17 +14,16 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	internalgang "github.com/gangway-serving/gangway/internal/gang"
-	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
-	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/plan/gang"
+	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
-var volcano = state.GangSupport{PodGroups: true, SubGroups: true}
+func desiredPodGroup(ms *workloadv1alpha1.ModelServing, t revision.Template, group int, support volcano.Support) *volcano.PodGroup {
+	return volcano.Desired(ms, gangtest.Template(ms, t), group, support)
+}
 
 func TestGolden(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.in.yaml")
@@ -49,13 +48,13 @@ func TestGolden(t *testing.T) {
 			before := in.ModelServing.DeepCopy()
 			template := revision.TemplateOf(&in.ModelServing)
 			template.Hash = in.Hash
-			support := state.GangSupport{PodGroups: true, SubGroups: !in.OldVolcano}
+			support := volcano.Support{PodGroups: true, SubGroups: !in.OldVolcano}
 
-			pg := gang.Desired(&in.ModelServing, template, in.Group, support)
+			pg := desiredPodGroup(&in.ModelServing, template, in.Group, support)
 			if diff := cmp.Diff(before, &in.ModelServing); diff != "" {
 				t.Errorf("the ModelServing was changed (-before +after):\n%s", diff)
 			}
-			if _, changed := gang.Reconcile(roundTrip(t, pg), gang.Desired(&in.ModelServing, template, in.Group, support)); changed {
+			if _, changed := volcano.Reconcile(roundTrip(t, pg), desiredPodGroup(&in.ModelServing, template, in.Group, support)); changed {
 				t.Error("a PodGroup as stored by the API server is updated")
 			}
 			out, err := yaml.Marshal(pg)
@@ -85,18 +84,18 @@ func roundTrip(t *testing.T, pg *schedulingv1beta1.PodGroup) *schedulingv1beta1.
 func TestEnabled(t *testing.T) {
 	cases := map[string]struct {
 		scheduler string
-		support   state.GangSupport
+		support   volcano.Support
 		want      bool
 	}{
-		"Volcano, installed":                   {"volcano", volcano, true},
-		"Volcano, installed, before 1.14":      {"volcano", state.GangSupport{PodGroups: true}, true},
-		"Volcano, not installed":               {"volcano", state.GangSupport{}, false},
-		"another scheduler, Volcano installed": {"default-scheduler", volcano, false},
+		"Volcano, installed":                   {"volcano", v114, true},
+		"Volcano, installed, before 1.14":      {"volcano", volcano.Support{PodGroups: true}, true},
+		"Volcano, not installed":               {"volcano", volcano.Support{}, false},
+		"another scheduler, Volcano installed": {"default-scheduler", v114, false},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			ms := gangwaytesting.Sample().SchedulerName(tc.scheduler).Obj()
-			if got := gang.Enabled(ms, tc.support); got != tc.want {
+			if got := volcano.Enabled(ms, tc.support); got != tc.want {
 				t.Errorf("Enabled = %v, want %v", got, tc.want)
 			}
 		})
@@ -121,7 +120,7 @@ func TestDesiredUsesWorkersOfTheRevisionAndReplicasOfTheSpec(t *testing.T) {
 		Role(gangwaytesting.MakeRole("prefill").Replicas(5).Workers(1).Obj()).
 		Role(gangwaytesting.MakeRole("added").Replicas(7).Obj()).Obj()
 
-	pg := gang.Desired(live, template, 0, volcano)
+	pg := desiredPodGroup(live, template, 0, v114)
 	type row struct {
 		Name      string
 		Size, Min int32
@@ -143,18 +142,18 @@ func TestDesiredUsesWorkersOfTheRevisionAndReplicasOfTheSpec(t *testing.T) {
 
 func TestReconcileAcceptsThePodGroupOfAnotherGroup(t *testing.T) {
 	ms := gangwaytesting.Sample().Obj()
-	first := gang.Desired(ms, revision.TemplateOf(ms), 0, volcano)
-	third := gang.ForGroup(first, ms, 2)
-	if diff := cmp.Diff(gang.Desired(ms, revision.TemplateOf(ms), 2, volcano), third); diff != "" {
+	first := desiredPodGroup(ms, revision.TemplateOf(ms), 0, v114)
+	third := volcano.ForGroup(first, ms, 2)
+	if diff := cmp.Diff(desiredPodGroup(ms, revision.TemplateOf(ms), 2, v114), third); diff != "" {
 		t.Errorf("ForGroup (-Desired +ForGroup):\n%s", diff)
 	}
-	if _, changed := gang.Reconcile(third, first); changed {
+	if _, changed := volcano.Reconcile(third, first); changed {
 		t.Error("an equal PodGroup is updated")
 	}
 	manual := third.DeepCopy()
 	manual.Labels[names.LabelGroup], manual.Labels[names.LabelModelInfer] = "sample-0", "sample-0"
 	manual.Spec.MinMember = 1
-	got, changed := gang.Reconcile(manual, first)
+	got, changed := volcano.Reconcile(manual, first)
 	if !changed {
 		t.Error("changed = false, want true")
 	}
@@ -171,8 +170,8 @@ func TestQueue(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ms := gangwaytesting.Sample().Queue(tc.modelServing).Obj()
-			support := state.GangSupport{PodGroups: true, SubGroups: true, NamespaceQueue: tc.namespace}
-			if got := gang.Desired(ms, revision.TemplateOf(ms), 0, support).Spec.Queue; got != tc.want {
+			support := volcano.Support{PodGroups: true, SubGroups: true, NamespaceQueue: tc.namespace}
+			if got := desiredPodGroup(ms, revision.TemplateOf(ms), 0, support).Spec.Queue; got != tc.want {
 				t.Errorf("queue %q, want %q", got, tc.want)
 			}
 		})
@@ -181,9 +180,9 @@ func TestQueue(t *testing.T) {
 
 func TestReconcile(t *testing.T) {
 	ms := gangwaytesting.Sample().Role(gangwaytesting.MakeRole("prefill").Replicas(4).Workers(1).Request("cpu", "1").Obj())
-	desired := gang.Desired(ms.Obj(), revision.TemplateOf(ms.Obj()), 0, volcano)
-	gold := gang.Desired(ms.Clone().Queue("gold").Obj(), revision.TemplateOf(ms.Obj()), 0, volcano)
-	bare := gang.Desired(gangwaytesting.Sample().Obj(), revision.TemplateOf(gangwaytesting.Sample().Obj()), 0, volcano)
+	desired := desiredPodGroup(ms.Obj(), revision.TemplateOf(ms.Obj()), 0, v114)
+	gold := desiredPodGroup(ms.Clone().Queue("gold").Obj(), revision.TemplateOf(ms.Obj()), 0, v114)
+	bare := desiredPodGroup(gangwaytesting.Sample().Obj(), revision.TemplateOf(gangwaytesting.Sample().Obj()), 0, v114)
 
 	stored := roundTrip(t, desired)
 	stored.Status = schedulingv1beta1.PodGroupStatus{Phase: schedulingv1beta1.PodGroupRunning, Running: 8}
@@ -259,7 +258,7 @@ func TestReconcile(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			before := tc.current.DeepCopy()
-			got, changed := gang.Reconcile(tc.current, tc.desired)
+			got, changed := volcano.Reconcile(tc.current, tc.desired)
 			if changed != tc.changed {
 				t.Errorf("changed = %v, want %v", changed, tc.changed)
 			}
@@ -269,31 +268,9 @@ func TestReconcile(t *testing.T) {
 			if diff := cmp.Diff(before, tc.current); diff != "" {
 				t.Errorf("the observed PodGroup was changed (-before +after):\n%s", diff)
 			}
-			if _, again := gang.Reconcile(got, tc.desired); again {
+			if _, again := volcano.Reconcile(got, tc.desired); again {
 				t.Error("a corrected PodGroup is updated again")
 			}
 		})
-	}
-}
-
-// Programs that were written for Gangway 0.2.0 ask the scheduler of a snapshot.
-func TestSchedulerOfASnapshotBuildsPodGroups(t *testing.T) {
-	ms := gangwaytesting.ParseSpec("m", "replicas=2 roles=a:2:1")
-	ms.Spec.SchedulerName = "volcano"
-	template, support := revision.TemplateOf(ms), volcano
-	support.Scheduler = schedulers.With(internalgang.Support(support), kubernetes.Scheduler{Served: true})
-
-	podGroups, want := support.Scheduler.Gang(ms, template), gang.Desired(ms, template, 1, support)
-	if diff := cmp.Diff(want, podGroups.New(1)); diff != "" {
-		t.Errorf("the new PodGroup (-want +got):\n%s", diff)
-	}
-	outdated := want.DeepCopy()
-	outdated.Spec.MinMember++
-	if updated, changed := podGroups.Update(outdated); !changed || !cmp.Equal(want, updated) {
-		t.Errorf("changed is %t, and the PodGroup %+v; want %+v", changed, updated, want)
-	}
-	ms.Spec.SchedulerName = "default-scheduler"
-	if got := support.Scheduler.Gang(ms, template); got != nil {
-		t.Errorf("a model of another scheduler has the PodGroups %+v", got)
 	}
 }
