@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
-	"github.com/gangway-serving/gangway/plan/internal/report"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
@@ -34,17 +33,12 @@ type GroupState struct {
 	// RevisionName is the name of the group's ControllerRevision, or "" if it has none.
 	RevisionName string
 	// Problem explains why the group is not available. It is nil if the group is available or not wanted.
-	Problem *status.Problem
+	Problem *podproblem.Problem
 	// WantedReplicas are the role replicas that the group should have.
 	WantedReplicas []ReplicaState
 	// Waits lists the actions that the plan postpones for this group, and what each one waits for.
 	Waits []action.Wait
-
-	problemDetails
 }
-
-// problemDetails carries the typed cause of GroupState.Problem to package explain.
-type problemDetails = podproblem.Carrier
 
 // ReplicaState describes a role replica that a ServingGroup should have.
 type ReplicaState struct {
@@ -59,7 +53,7 @@ func Explain(s state.Snapshot, now time.Time) Explanation {
 	if why == nil || len(why.outcome.Groups) == 0 {
 		return Explanation{Plan: p}
 	}
-	o, problems := why.outcome, report.Problems(why.status)
+	o, problems := why.outcome, status.Problems(why.status)
 	out := Explanation{Plan: p, MinAvailable: o.Pool.Limits.MinAvailable(o.Pool.Wanted)}
 	for i, g := range o.Groups {
 		e := GroupState{
@@ -68,8 +62,7 @@ func Explain(s state.Snapshot, now time.Time) Explanation {
 			RevisionName: o.Revisions.NameOf(g.Hash), Waits: o.Waits(g, why.writes.Groups[i].Drain),
 		}
 		if p, ok := problems[g.Name]; ok && !g.Available { // The plan may replace an available group.
-			e.Problem = &status.Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient}
-			e.problemDetails = podproblem.Carry(p.Details)
+			e.Problem = &p
 		}
 		for r := range g.WantedReplicas() {
 			if r.Target() != nil {

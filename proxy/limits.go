@@ -6,7 +6,6 @@ import (
 	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/fairshare"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/readahead"
@@ -48,7 +47,7 @@ func newLimits(o *Options) *limits {
 	}
 	headers := fmt.Sprintf("the request headers are larger than %d bytes; send smaller ones", o.MaxHeaderSize)
 	queues := queue.New(o.BodyBufferBudget / 2)
-	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, testhooks.Of(o).LacksRules
+	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, o.TestHooks.LacksRules
 	return &limits{
 		maxHeader:   o.MaxHeaderSize,
 		maxBody:     o.MaxBodySize,

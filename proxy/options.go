@@ -75,6 +75,9 @@ type Options struct {
 	ControlPlane grpc.ClientConnInterface
 	Node         string
 
+	// TestHooks lets the simulation control the proxy. It is zero in production.
+	TestHooks testhooks.Settings
+
 	// reservationWait lets a test replace the default of tokenlimit.Capacity.ReservationWait.
 	reservationWait time.Duration
 	// lastRequestWait lets a test replace defaultLastRequestWait.
@@ -82,12 +85,8 @@ type Options struct {
 	// listIsolationTime lets a test replace requestquarantine.IsolationTime for prompt lists.
 	listIsolationTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
-	minWatchPeriod  time.Duration
-	testHooksOption //nolint:unused // Package testhooks calls its method through an interface.
+	minWatchPeriod time.Duration
 }
-
-// testHooksOption keeps the name of the embedded field unexported.
-type testHooksOption = testhooks.Option //nolint:unused // Options embeds it.
 
 // WithDefaults returns a copy of the Options in which unset limits and timeouts have their default values.
 func (o Options) WithDefaults() Options {

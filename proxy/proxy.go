@@ -36,7 +36,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/audit"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
-	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/coldstart"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -130,16 +129,16 @@ func New(o Options) *Proxy {
 		}
 	}
 	if o.AuditLog != nil {
-		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, testhooks.Of(&o).DialAuditLog, testhooks.Of(&o).Seed)
+		p.audit = audit.New(*o.AuditLog, o.Log, o.Registry, o.TestHooks.DialAuditLog, o.TestHooks.Seed)
 	}
-	if !testhooks.Of(&o).LacksRules {
+	if !o.TestHooks.LacksRules {
 		p.quarantine = requestquarantine.NewRecords(o.Registry, cmp.Or(o.listIsolationTime, requestquarantine.IsolationTime))
 	}
 	p.policies.KeyUse = &p.ledger.KeyUse
 	p.usageReader = usageapi.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
-	p.upstream.TestHooks = *testhooks.Of(&o)
+	p.upstream.TestHooks = o.TestHooks
 	return p
 }
 
@@ -195,7 +194,7 @@ func (p *Proxy) renewServers(cluster, address string) {
 // holds the mutex.
 func (p *Proxy) use(table *routing.Table) {
 	clusters := upstream.Clusters(table, p.config.Clusters, p.upstream)
-	c := &request.Config{Table: table, Clusters: clusters, Latest: p.latest.Load, Seed: testhooks.Of(&p.options).Seed, ResponseKey: responseid.KeyOf(table)}
+	c := &request.Config{Table: table, Clusters: clusters, Latest: p.latest.Load, Seed: p.options.TestHooks.Seed, ResponseKey: responseid.KeyOf(table)}
 	// Store the configuration before configuring the middleware. A queue may then release requests, and they need the
 	// new servers.
 	p.latest.Store(c)

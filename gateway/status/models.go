@@ -40,7 +40,7 @@ import (
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=patch
 
 // Loads returns a view of the models' load across all proxy Pods, which the Writer reads from the Pods' Leases.
-func (w *Writer) Loads() fleet.Loads { return w.loads }
+func (w *Writer) Loads() *fleet.View { return w.loads }
 
 // routesOfLease returns a reconcile request for the HTTPRoute of each model whose Pods are mentioned in a proxy Pod's
 // Lease.

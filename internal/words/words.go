@@ -62,7 +62,3 @@ func Printable(text string) string {
 		return ' '
 	}, text)
 }
-
-// ManagerNotRunning is the State of the explain.Finding that reports that no manager is running. The console recognizes
-// the finding by this value, because explain.Finding is part of the released Go API and has no field for a cause.
-const ManagerNotRunning = "not running"

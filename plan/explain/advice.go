@@ -14,7 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
-	"github.com/gangway-serving/gangway/plan/status"
 )
 
 // adviceByCause maps a problem's specific cause to advice. It takes precedence over the general advice for the
@@ -51,10 +50,9 @@ func refusalAdvice(why *gang.Refusal) string {
 	return advice(podproblem.Problem{Reason: why.Reason, Message: why.Message})
 }
 
-// problemOfGroup returns the problem of a ServingGroup with its details. The reason is empty if the group has no problem.
+// problemOfGroup returns the problem of a ServingGroup. The reason is empty if the group has no problem.
 func problemOfGroup(g *plan.GroupState) podproblem.Problem {
-	p := ptr.Deref(g.Problem, status.Problem{})
-	return podproblem.Problem{Reason: p.Reason, Message: p.Message, Transient: p.Transient, Details: podproblem.DetailsOf(g)}
+	return ptr.Deref(g.Problem, podproblem.Problem{})
 }
 
 // problemOfPod returns the problem of a single Pod. The reason is empty if the Pod has no problem.

@@ -12,7 +12,6 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/state"
-	"github.com/gangway-serving/gangway/plan/status"
 )
 
 func TestAdviceDoesNotDependOnTheWording(t *testing.T) {
@@ -62,7 +61,7 @@ func TestASchedulersMessageDoesNotHideALackOfNodes(t *testing.T) {
 	}}}
 	g := &plan.GroupState{
 		Group:  &state.Group{Replicas: []*state.Replica{{Pods: []*state.Pod{{Pod: pod}}}}},
-		Wanted: true, Problem: &status.Problem{Reason: workloadv1alpha1.ReasonUnschedulable, Message: message},
+		Wanted: true, Problem: &podproblem.Problem{Reason: workloadv1alpha1.ReasonUnschedulable, Message: message},
 	}
 	x := &explanation{ms: &workloadv1alpha1.ModelServing{}}
 

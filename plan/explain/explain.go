@@ -54,6 +54,8 @@ type Finding struct {
 	Next []Step `json:"next,omitempty"`
 	// Advice says what the user can do. It is empty if no action is needed.
 	Advice string `json:"advice,omitempty"`
+	// IsManagerDown is true if the finding reports that no replica of the manager is running.
+	IsManagerDown bool `json:"-"`
 }
 
 // Step is something that Gangway will do next. If neither At nor WaitsFor is set, Gangway does it immediately.

@@ -6,8 +6,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
-
-	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // leaderTimeout is how long the leader election Lease can go without renewal before the manager is reported as not
@@ -22,11 +20,11 @@ func managerFindings(o Observed, obj metav1.Object, observedGeneration int64) []
 	hasNoLeader := o.Leader != nil && o.Leader.Spec.RenewTime == nil
 	switch {
 	case hasHadLeader && o.Now.Sub(o.Leader.Spec.RenewTime.Time) > leaderTimeout:
-		f.State = words.ManagerNotRunning
+		f.State, f.IsManagerDown = "not running", true
 		f.Why = []string{fmt.Sprintf("no manager replica has renewed Lease %s/%s for %s, so Gangway is not making any changes",
 			o.Leader.Namespace, o.Leader.Name, duration.HumanDuration(o.Now.Sub(o.Leader.Spec.RenewTime.Time)))}
 	case observedGeneration != obj.GetGeneration() && hasNoLeader:
-		f.State = words.ManagerNotRunning
+		f.State, f.IsManagerDown = "not running", true
 		f.Why = []string{"no manager replica holds the leader election Lease, so Gangway is not making any changes"}
 	case observedGeneration != obj.GetGeneration():
 		f.State = "the latest spec change has not been processed yet"

@@ -44,12 +44,9 @@ func withOldNames(in Input) Input {
 		asksForIt := func(c Claim) bool { return c.Owner != in.Owner && slices.Contains(c.Models, name) }
 		return name == hostownership.Default || slices.Contains(in.Models, name) || slices.ContainsFunc(in.Claims, asksForIt)
 	})
-	old, aliases := modelnames.ServedRevisionsIn(&in.servedRevisions).Names(r)
+	old, aliases := in.ServedRevisions.Names(r)
 	if (len(in.Models)+len(old))*len(httpRouteMatches(nil, in.paths)) <= maxRules*matchesPerRule {
 		in.Models = slices.Concat(in.Models, old)
-	}
-	for _, name := range in.StillAliases {
-		aliases[name] = name
 	}
 	in.nextAliases = aliases
 	return in

@@ -12,7 +12,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
-	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/plan/internal/hostownership"
 )
 
@@ -23,7 +22,7 @@ func (in Input) Claim() Claim {
 	previous.Routed, previous.RoutedWeights = routedNames(in), routedWeights(in)
 	return Claim{
 		Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels,
-		previous: &previous, hasServerReport: hasServerReport(in), carrier: sharedalias.Carry(in.offer()),
+		Offer: in.offer(), previous: &previous, hasServerReport: hasServerReport(in),
 	}
 }
 
@@ -125,7 +124,7 @@ func allocateHost(in Input, listener *gatewayv1.Listener) (got hostownership.All
 			Wants: c.wants(), Allows: c.Allows,
 		}
 		if canShare {
-			all[i].Offer = sharedalias.Of(c)
+			all[i].Offer = c.Offer
 		}
 		if hasPreviousStates {
 			all[i].PreviousState = *c.previous

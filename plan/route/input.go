@@ -73,20 +73,15 @@ type Claim struct {
 	// NamespaceLabels are the labels of the owner's namespace. Claims from a namespace that the listener does
 	// not allow are ignored.
 	NamespaceLabels map[string]string
+	// Offer determines with which other claims this one shares an alias.
+	Offer sharedalias.Offer
 
 	// previous is what the object already holds on the host. It is nil unless Input.Claim built the Claim.
 	previous *hostownership.PreviousState
 	// hasServerReport is true if the status of the object's HTTPRoute contains a report on servers, which shows that
 	// the Gateway runs Gangway's own data plane.
 	hasServerReport bool
-	carrier
 }
-
-// carrier lets Claim embed its sharedalias.Offer without adding an exported field.
-type carrier = sharedalias.Carrier
-
-// servedRevisions lets Input embed its modelnames.ServedRevisions without adding an exported field.
-type servedRevisions = modelnames.Carrier
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
 type Input struct {
@@ -101,17 +96,11 @@ type Input struct {
 	// Models are the model names that the object asks for on its host, with the aliases last. If it is empty, the
 	// object asks to be the host's default backend.
 	Models []string
-	// StillAliases lists names in Models that are routed as aliases of themselves, so that the Gateway rewrites them to
-	// the name that each server knows.
-	//
-	// Deprecated: The planners find these names themselves.
-	StillAliases []string
 	// aliases are the aliases in the spec, and nextAliases are those to write to the HTTPRoute. They differ while a
 	// model is being renamed.
 	aliases, nextAliases routerules.Aliases
-	// servedRevisions describes the model's revisions and the names that they serve. The planners set it through
-	// modelnames.ServedRevisionsIn.
-	servedRevisions
+	// ServedRevisions describes the model's revisions and the names that they serve.
+	ServedRevisions modelnames.ServedRevisions
 	// weight and fallback are gatewayRef.weight and gatewayRef.fallback.
 	weight   *int32
 	fallback string

@@ -78,5 +78,5 @@ func howToShare(in Input, competitor Claim, name string) string {
 	if in.weight != nil && ignoresWeights(in) {
 		return "gatewayRef.weight requires Gangway's own Gateway and data plane"
 	}
-	return in.offer().Advice(sharedalias.Of(competitor), name)
+	return in.offer().Advice(competitor.Offer, name)
 }

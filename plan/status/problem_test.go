@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -26,18 +25,6 @@ func TestAPendingRecoveryIsAddedWhateverTheMessageSays(t *testing.T) {
 	}
 	if got, want := (&diagnoser{Input: &in}).diagnose(in.Groups).Message, plain+"; "+recovery; got != want {
 		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-// Programs compare the released type with values that they build themselves.
-func TestAProblemConsistsOfItsExportedFields(t *testing.T) {
-	s := newFixture(t)
-	s.starting("ms-1-prefill-0-0").Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: "example.com/gate"}}
-
-	got := Problems(s.input(func(*Input) {}))["ms-1"]
-	want := Problem{Reason: got.Reason, Message: got.Message, Transient: got.Transient}
-	if got.Reason == "" || !equality.Semantic.DeepEqual(got, want) {
-		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
 

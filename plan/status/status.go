@@ -55,8 +55,6 @@ type Input struct {
 	// condition reports an error.
 	Weights       *metav1.Condition
 	WeightsFailed bool
-
-	problemCollector
 }
 
 // Group is a ServingGroup that is desired or still has objects.

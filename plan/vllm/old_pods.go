@@ -39,7 +39,7 @@ func withServedRevisions(s Snapshot) Snapshot {
 			replicas = append(replicas, modelnames.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})
 		}
 	}
-	*modelnames.ServedRevisionsIn(&s.Route) = modelnames.NewServedRevisions(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
+	s.Route.ServedRevisions = modelnames.NewServedRevisions(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
 	return s
 }
 
@@ -56,7 +56,7 @@ func namesOf(pod *corev1.PodSpec) engine.Names { return engine.Read(pod).NamesAt
 // checkNames fails if the engine rejects one of the names in gatewayRef.models. This check has no condition of its own,
 // so Ready reports it.
 func checkNames(s Snapshot) result {
-	if refusal := modelnames.ServedRevisionsIn(&s.Route).FindRefused(s.models()...); refusal != "" {
+	if refusal := s.Route.ServedRevisions.FindRefused(s.models()...); refusal != "" {
 		return pending(v1alpha1.ReasonNameNotServed, refusal)
 	}
 	return passed("", "")

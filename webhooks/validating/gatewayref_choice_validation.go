@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -80,13 +79,13 @@ func choiceWarnings(in route.Input, s routedNames, others []route.Claim, path *f
 // unsharedWarnings warns if another model in the namespace lists a name that this model already owns, but the two do
 // not split its traffic. claimWarnings covers the names that this model does not own yet.
 func unsharedWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) (warnings []Warning) {
-	own, owned := sharedalias.Of(in.Claim()), s.ownedNames(in)
+	own, owned := in.Claim().Offer, s.ownedNames(in)
 	for i, name := range s.names() {
 		if !slices.Contains(owned, name) {
 			continue
 		}
 		for _, competitor := range team {
-			if advice := own.Advice(sharedalias.Of(competitor), name); advice != "" {
+			if advice := own.Advice(competitor.Offer, name); advice != "" {
 				at, _ := s.field(i, path)
 				warnings = append(warnings, warnAliasNotShared.warn(at, "%s %q also lists %q: remove it from one; %s",
 					competitor.Owner.Kind, clip(competitor.Owner.Name), clip(name), advice))

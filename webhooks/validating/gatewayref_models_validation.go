@@ -169,10 +169,10 @@ func claimWarnings(in route.Input, s routedNames, others []route.Claim, path *fi
 	others = slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
 		return !slices.ContainsFunc(owners, func(owner route.Claim) bool { return owner.Allows(c.Owner.Namespace) })
 	})
-	own := sharedalias.Of(in.Claim())
+	own := in.Claim().Offer
 	for i, name := range all {
 		competitors := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
-			return !slices.Contains(c.Models, name) || own.Shares(sharedalias.Of(c), name)
+			return !slices.Contains(c.Models, name) || own.Shares(c.Offer, name)
 		})
 		if at, _ := s.field(i, path); len(competitors) > 0 && isNew(name) {
 			warnings = append(warnings, warnModelClaimed.warn(at, "%q is already listed by %s: %s", clip(name), claimants(competitors, namespace), takenNameFix(own, competitors, name)))
@@ -188,7 +188,7 @@ func takenNameFix(own sharedalias.Offer, competitors []route.Claim, name string)
 	if i := slices.IndexFunc(competitors, func(c route.Claim) bool { return c.Owner.Namespace == own.Namespace }); i >= 0 {
 		fix, competitor = fix+", or remove it there to move it here", competitors[i]
 	}
-	if advice := own.Advice(sharedalias.Of(competitor), name); advice != "" {
+	if advice := own.Advice(competitor.Offer, name); advice != "" {
 		fix += "; " + advice
 	}
 	return fix

@@ -3,26 +3,9 @@ package fleet
 import (
 	"slices"
 
-	"github.com/prometheus/client_golang/prometheus"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
-
 	"github.com/gangway-serving/gangway/gateway/discovery"
-	"github.com/gangway-serving/gangway/gateway/translate"
-	"github.com/gangway-serving/gangway/gateway/translate/input"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
-
-// Loads holds the methods of a View that a program uses to connect the View to the other parts of a control plane.
-// Programs reach these methods through the public status package, so they must stay compatible, whereas the rest of
-// View can change.
-type Loads interface {
-	demand.Source
-	Publish(*input.Resources, *translate.Result)
-	Metrics(prometheus.Registerer) manager.RunnableFunc
-	WithAdvice(discovery.Observer) discovery.Observer
-	ShareGPUs(namespaces []string)
-}
 
 // ShareGPUs lets the models in the given namespaces yield their GPUs to each other. It must be called before the
 // manager starts.

@@ -9,7 +9,6 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
@@ -110,7 +109,7 @@ func (m *Model) Observe(object metav1.Object, pods []*corev1.Pod, classes []sche
 	}
 	view := modelinfo.Of(object)
 	trouble, status := swapstate.StartupProblem(view.Conditions), view.SwapStatus
-	m.Names = Names{Offer: sharedalias.Of(in.Claim()), Fallback: view.GatewayRef.Fallback}
+	m.Names = Names{Offer: in.Claim().Offer, Fallback: view.GatewayRef.Fallback}
 	m.LacksCapacity, m.IsFreeingCapacity = trouble.Reason == swapstate.ReasonLacksCapacity, swapstate.FreesCapacity(status)
 	if status != nil && status.Start != nil && status.Start.RoomFreedTime != nil {
 		m.FreedCapacityAt = status.Start.RoomFreedTime.Time

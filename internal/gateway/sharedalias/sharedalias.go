@@ -56,15 +56,3 @@ func (o Offer) Advice(other Offer, name string) string {
 	}
 	return "to share it, give both models the same gatewayRef.host"
 }
-
-// Carrier passes an Offer from the planner to the admission webhook. It is embedded in a type of Gangway's released Go
-// API. It has no exported fields or methods, because that type would have to keep them forever.
-type Carrier struct{ offer Offer }
-
-func (c Carrier) carried() Offer { return c.offer }
-
-// Carry wraps an Offer in a Carrier.
-func Carry(o Offer) Carrier { return Carrier{o} }
-
-// Of extracts the Offer from a value that embeds a Carrier.
-func Of(value interface{ carried() Offer }) Offer { return value.carried() }

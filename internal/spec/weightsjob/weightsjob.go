@@ -1,7 +1,5 @@
 // Package weightsjob names the Job that downloads a model's weights, and describes its observed state. It is shared by
 // the code that plans the Job and the code that reads it.
-//
-// It cannot be merged into package download, because released types in package plan have fields of its types.
 package weightsjob
 
 import (

@@ -1,7 +1,5 @@
 // Package weightsmount adds the volumes, mounts and environment variables for spec.weights to Pods. Pods outlive an
 // upgrade of Gangway, so what it adds must not change between releases.
-//
-// It cannot be merged into package download, because released types in package plan have fields of its types.
 package weightsmount
 
 // EnvModelPath is the environment variable that holds the directory of the weights.

@@ -25,14 +25,3 @@ func Entry(ms *workloadv1alpha1.ModelServing, t revision.Template, name string) 
 func ForPairing(ms *workloadv1alpha1.ModelServing, t revision.Template) *pairing.Revision {
 	return &pairing.Revision{Model: modelOf(ms, t), RoleHashes: t.RoleHashes}
 }
-
-// Carrier passes ServedRevisions to package route inside a type that is part of the released Go API. That type embeds
-// Carrier, and so does not gain any exported name.
-type Carrier struct{ revisions ServedRevisions }
-
-func (c *Carrier) carried() *ServedRevisions { return &c.revisions }
-
-// ServedRevisionsIn returns a pointer to the ServedRevisions in a value that embeds a Carrier.
-func ServedRevisionsIn(value interface{ carried() *ServedRevisions }) *ServedRevisions {
-	return value.carried()
-}

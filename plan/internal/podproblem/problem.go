@@ -23,7 +23,7 @@ type Details struct {
 	Pod, Container string
 }
 
-// Cause distinguishes problems that have the same reason in the status. The reasons are part of the released API, so
+// Cause distinguishes problems that have the same reason in the status. The reasons are documented, so
 // they cannot be split.
 type Cause int
 

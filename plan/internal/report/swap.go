@@ -55,7 +55,7 @@ func AddSwapStatus(o *arbiter.Outcome, in *status.Input) {
 
 func observeStartup(o *arbiter.Outcome, in *status.Input) swapstartup.Observed {
 	seen := swapstartup.Observed{TemplateHash: o.Update.Hash, Deadline: o.Deadline, WasDown: o.Status.ServingReplicas == 0}
-	problems := Problems(*in)
+	problems := status.Problems(*in)
 	groups, anyRefused := startingGroups(o, problems)
 	var anyComplete, anyUndecided bool
 	for _, g := range groups {

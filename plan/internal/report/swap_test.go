@@ -16,7 +16,7 @@ func TestOnlyTheCauseTellsThatASchedulerIgnoresPods(t *testing.T) {
 	pod := &state.Pod{Pod: &corev1.Pod{}}
 	problem := func() podproblem.Problem {
 		group := status.Group{Group: &state.Group{Name: "g", Replicas: []*state.Replica{{Pods: []*state.Pod{pod}}}}, Kept: true}
-		return Problems(status.Input{ModelServing: &workloadv1alpha1.ModelServing{}, Groups: []status.Group{group}, Now: time.Unix(0, 0)})["g"]
+		return status.Problems(status.Input{ModelServing: &workloadv1alpha1.ModelServing{}, Groups: []status.Group{group}, Now: time.Unix(0, 0)})["g"]
 	}
 
 	ignored := problem()

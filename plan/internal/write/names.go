@@ -19,7 +19,7 @@ func (w *Writes) addRoute(o *arbiter.Outcome) {
 		return
 	}
 	revisions := readServedRevisions(o, &w.Selection)
-	*modelnames.ServedRevisionsIn(&in), in.AwaitsWeights = revisions, o.Interim != nil
+	in.ServedRevisions, in.AwaitsWeights = revisions, o.Interim != nil
 	w.Route = route.Decide(in)
 
 	// Aliases are left out, because the Gateway rewrites an alias to the name that each Pod serves.

@@ -24,7 +24,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 	"github.com/gangway-serving/gangway/proxy"
-	"github.com/gangway-serving/gangway/proxy/internal/testhooks"
 )
 
 // This file simulates the OTLP endpoint of the audit log and its failures.
@@ -165,7 +164,7 @@ func (w *world) enableAuditLog(t *testing.T, options *proxy.Options, pod int) {
 		Endpoint: originalHost.destination().Endpoint, HeadersDir: e.headersDir, OnFailure: w.AuditOnFailure,
 		BufferSize: int64(w.AuditBufferSize), MaxRecordSize: auditRecordSize, ExcludedModels: must(auditlog.ParseNames(w.AuditExcludes)),
 	}
-	testhooks.Of(options).DialAuditLog = func(ctx context.Context, _, address string) (net.Conn, error) {
+	options.TestHooks.DialAuditLog = func(ctx context.Context, _, address string) (net.Conn, error) {
 		if !e.acceptsConnection(auditHost(address), pod) {
 			return nil, syscall.ECONNREFUSED
 		}

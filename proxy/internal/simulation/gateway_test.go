@@ -150,7 +150,7 @@ func (w *world) startDataPlane(t *testing.T, pod int) dataPlane {
 	if s.FollowsEjections {
 		options.Log = w.followEjections(pod % planes)
 	}
-	*testhooks.Of(&options) = testhooks.Settings{
+	options.TestHooks = testhooks.Settings{
 		LacksRules: s.WithoutRules,
 		Seed:       random.Seed(w.order.positionOf(planeName(pod))),
 		BeforePick: func(r *http.Request, slotsAt uint64) {

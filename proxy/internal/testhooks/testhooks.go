@@ -1,7 +1,4 @@
 // Package testhooks holds the proxy settings that only the simulation uses, to compare two runs of the same scenario.
-//
-// proxy.Options embeds an Option, which has no exported fields or methods, so the hooks do not become part of the
-// released API.
 package testhooks
 
 import (
@@ -24,14 +21,3 @@ type Settings struct {
 	// DialAuditLog connects the audit log to an endpoint on the simulated network.
 	DialAuditLog func(ctx context.Context, network, address string) (net.Conn, error)
 }
-
-// Option holds the Settings, and keeps them out of the public API of the struct that embeds it.
-type Option struct{ settings Settings }
-
-func (o *Option) option() *Option { return o }
-
-// Options is implemented by a pointer to any struct that embeds an Option.
-type Options interface{ option() *Option }
-
-// Of returns a pointer to the Settings that are embedded in o.
-func Of(o Options) *Settings { return &o.option().settings }

@@ -131,16 +131,12 @@ func (v Models) View(frame Frame) View {
 func (v Models) stoppedOperator() (_ explain.Finding, found bool) {
 	for _, findings := range v.Causes {
 		for _, f := range findings {
-			if isStoppedOperator(f) {
+			if f.IsManagerDown {
 				return f, true
 			}
 		}
 	}
 	return explain.Finding{}, false
-}
-
-func isStoppedOperator(f explain.Finding) bool {
-	return f.Subject == "Gangway" && f.State == words.ManagerNotRunning
 }
 
 func (v Models) gaps(frame Frame) (gaps []string) {
@@ -223,7 +219,7 @@ func (v Models) row(m modellist.Model, now time.Time) row {
 	// useful.
 	findings := slices.DeleteFunc(slices.Clone(v.Causes[m.ID]), func(f explain.Finding) bool {
 		// A stopped manager is already reported above the table, and an autoscaler does not explain the model's state.
-		return isStoppedOperator(f) || f.Subject == "ModelAutoscaler"
+		return f.IsManagerDown || f.Subject == "ModelAutoscaler"
 	})
 	if len(findings) == 0 || m.Phase.Tone > modellist.Changing {
 		return r
