@@ -18,8 +18,10 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/internal/cachefreshness"
 	"github.com/gangway-serving/gangway/gateway/identity"
@@ -38,8 +40,10 @@ func newScheme() (*runtime.Scheme, error) {
 		apiextensionsv1.AddToScheme,
 		workloadv1alpha1.AddToScheme,
 		aiinfrav1alpha1.AddToScheme,
+		gangwayv1alpha1.AddToScheme,
 		gatewayv1.Install,
 		inferencev1.Install,
+		mcsv1alpha1.Install,
 	)
 	if err := types.AddToScheme(scheme); err != nil {
 		return nil, fmt.Errorf("register types: %w", err)

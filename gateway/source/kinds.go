@@ -30,6 +30,7 @@ import (
 // +kubebuilder:rbac:groups=discovery.k8s.io,resources=endpointslices,verbs=list;watch
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=list;watch
 // +kubebuilder:rbac:groups=aiinfra.example.com,resources=vllmservices,verbs=list;watch
+// +kubebuilder:rbac:groups=multicluster.x-k8s.io,resources=serviceimports,verbs=list;watch
 
 // objects contains a watcher for each kind of object that the translation reads.
 type objects struct {
@@ -92,6 +93,8 @@ func newObjects(s *Source) objects {
 	}
 	o.inferencePools = newKind(s, &inferencev1.InferencePool{}, "inferencepools.inference.networking.k8s.io", specChanged)
 	o.autoscalers = newAutoscalers(s)
+	o.serviceImports = newKind(s, &mcsv1alpha1.ServiceImport{}, mcsv1alpha1.ServiceImportFullName, specChanged)
+	o.serviceCIDRs = newServiceCIDRs(s)
 	o.gateways.withdrawn = listenerRemoved
 	o.listenerSets.withdrawn = entryRemoved
 	o.referenceGrants.withdrawn = func(_, _ *gatewayv1.ReferenceGrant) bool { return true }

@@ -19,16 +19,11 @@ import (
 // +kubebuilder:rbac:groups=networking.k8s.io,resources=servicecidrs,verbs=list;watch
 
 // newServiceCIDRs returns the watcher for ServiceCIDRs. It treats the kind like an optional CRD, because Kubernetes
-// serves it only from version 1.33. It also adds the kind to the manager's scheme, because a program written for an
-// earlier release does not register it.
-func newServiceCIDRs(s *Source) (*kind[*networkingv1.ServiceCIDR], error) {
-	k := newKind(s, &networkingv1.ServiceCIDR{}, "servicecidrs.networking.k8s.io", func(before, now *networkingv1.ServiceCIDR) bool {
+// serves it only from version 1.33.
+func newServiceCIDRs(s *Source) *kind[*networkingv1.ServiceCIDR] {
+	return newKind(s, &networkingv1.ServiceCIDR{}, "servicecidrs.networking.k8s.io", func(before, now *networkingv1.ServiceCIDR) bool {
 		return !slices.Equal(before.Spec.CIDRs, now.Spec.CIDRs)
 	})
-	if scheme := s.manager.GetScheme(); !scheme.IsVersionRegistered(networkingv1.SchemeGroupVersion) {
-		return k, networkingv1.AddToScheme(scheme)
-	}
-	return k, nil
 }
 
 // addClusterRanges adds the cluster's own public address ranges to each Gateway's clusterRanges parameter, and returns

@@ -98,9 +98,6 @@ type watcher interface {
 
 // SetupWithManager adds a Source to the manager. The manager's cache must be configured with CacheOptions.
 func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registerer) (*Source, error) {
-	if err := policies.Register(mgr.GetScheme()); err != nil {
-		return nil, err
-	}
 	s := &Source{
 		options: o, cache: mgr.GetCache(), live: mgr.GetAPIReader(), manager: mgr,
 		changes: newChanges(o.SettleDelay, o.SettleMax), metrics: newMetrics(registry),
@@ -123,12 +120,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 	}
 	if s.vllmServicePods, err = newPods(s, mgr, "Pod of VLLMService", "", vllmServicePods); err != nil {
 		return nil, fmt.Errorf("create a cache of Pods: %w", err)
-	}
-	if s.serviceImports, err = newServiceImports(s); err != nil {
-		return nil, fmt.Errorf("register ServiceImports: %w", err)
-	}
-	if s.serviceCIDRs, err = newServiceCIDRs(s); err != nil {
-		return nil, fmt.Errorf("register ServiceCIDRs: %w", err)
 	}
 	if s.revisions, err = newRevisions(s, mgr); err != nil {
 		return nil, fmt.Errorf("create a cache of ControllerRevisions: %w", err)

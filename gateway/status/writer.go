@@ -81,9 +81,6 @@ type Writer struct {
 // SetupWithManager adds a Writer to the manager. Each kind has its own work queue, so that kinds do not wait for each
 // other.
 func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
-	if err := policies.Register(mgr.GetScheme()); err != nil {
-		return nil, err
-	}
 	// Use a separate cache with a label selector. The manager's cache would contain all Leases, including node Leases,
 	// which change every 10 seconds.
 	ofGateways, err := labels.NewRequirement(gatewayv1.GatewayNameLabelKey, selection.Exists, nil)

@@ -96,12 +96,3 @@ func GatewaysWithKeys(o metav1.Object) (names []types.NamespacedName) {
 	}
 	return names
 }
-
-// Register adds Gangway's API types to a scheme, unless it already has them. A control plane that could not read the
-// policies would leave routes unprotected.
-func Register(scheme *runtime.Scheme) error {
-	if scheme.IsVersionRegistered(gangwayv1alpha1.GroupVersion) {
-		return nil
-	}
-	return gangwayv1alpha1.AddToScheme(scheme)
-}

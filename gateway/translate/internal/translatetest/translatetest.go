@@ -17,6 +17,7 @@ import (
 	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
@@ -41,7 +42,7 @@ func Read(t testing.TB, files ...string) *input.Resources {
 func Parse(t testing.TB, texts ...string) *input.Resources {
 	t.Helper()
 	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, discoveryv1.AddToScheme, gatewayv1.Install, workloadv1alpha1.AddToScheme, aiinfrav1alpha1.AddToScheme, inferencev1.Install, mcsv1alpha1.Install, policies.Register} {
+	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, discoveryv1.AddToScheme, gatewayv1.Install, workloadv1alpha1.AddToScheme, aiinfrav1alpha1.AddToScheme, inferencev1.Install, mcsv1alpha1.Install, gangwayv1alpha1.AddToScheme} {
 		if err := add(scheme); err != nil {
 			t.Fatal(err)
 		}
