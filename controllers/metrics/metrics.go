@@ -26,11 +26,6 @@ var (
 		Help: "Number of ServingGroups that the spec requires.",
 	}, byModelServing)
 
-	groupsWanted = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: prefix + "modelserving_groups_wanted",
-		Help: "Deprecated: use `gangway_modelserving_groups_desired`, which has the same value.",
-	}, byModelServing)
-
 	groupsAvailable = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: prefix + "modelserving_groups_available",
 		Help: "Number of ServingGroups whose Pods all exist and are Ready.",
@@ -99,7 +94,7 @@ var (
 )
 
 func init() {
-	crmetrics.Registry.MustRegister(groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress,
+	crmetrics.Registry.MustRegister(groupsDesired, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress,
 		revisionFails, gangPendingSince, drainingRequests, drainTimeouts, recoveries, writes, writeFailures, planDuration, passDuration)
 	// Start the counters at 0, because increase() misses the first recovery if the series starts with it.
 	for _, policy := range []workloadv1alpha1.RecoveryPolicy{workloadv1alpha1.RecoverRole, workloadv1alpha1.RecoverServingGroup} {
@@ -143,7 +138,6 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 		desired = 0 // Alerts must not mistake a model that is scaled to zero for an outage.
 	}
 	groupsDesired.WithLabelValues(values...).Set(float64(desired))
-	groupsWanted.WithLabelValues(values...).Set(float64(desired))
 	groupsAvailable.WithLabelValues(values...).Set(float64(status.AvailableReplicas))
 	groupsServing.WithLabelValues(values...).Set(float64(status.ServingReplicas))
 	groupsUpdated.WithLabelValues(values...).Set(float64(status.UpdatedReplicas))
@@ -197,7 +191,7 @@ func RecordRecoveries(ms *workloadv1alpha1.ModelServing, before, after []workloa
 // DeleteModelServing deletes a ModelServing's metric series.
 func DeleteModelServing(name types.NamespacedName) {
 	for _, gauge := range []*prometheus.GaugeVec{
-		groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, revisionFails, gangPendingSince, drainingRequests,
+		groupsDesired, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, revisionFails, gangPendingSince, drainingRequests,
 	} {
 		gauge.DeleteLabelValues(name.Namespace, name.Name)
 	}

@@ -41,7 +41,7 @@ func TestSeriesAreDeletedWithTheModelServing(t *testing.T) {
 	}
 	names := []string{
 		"gangway_modelserving_groups_desired", "gangway_modelserving_groups_available", "gangway_modelserving_groups_updated",
-		"gangway_modelserving_groups_wanted", "gangway_modelserving_rollout_in_progress", "gangway_modelserving_gang_pending_since_timestamp_seconds",
+		"gangway_modelserving_rollout_in_progress", "gangway_modelserving_gang_pending_since_timestamp_seconds",
 		"gangway_modelserving_draining_requests", "gangway_modelserving_drain_timeouts_total",
 	}
 	metrics.ReportStatus(ms, status)
@@ -64,9 +64,6 @@ gangway_modelserving_groups_updated{name="ms",namespace="default"} 2
 # HELP gangway_modelserving_groups_desired Number of ServingGroups that the spec requires.
 # TYPE gangway_modelserving_groups_desired gauge
 gangway_modelserving_groups_desired{name="ms",namespace="default"} 4
-# HELP gangway_modelserving_groups_wanted Deprecated: use `+"`gangway_modelserving_groups_desired`"+`, which has the same value.
-# TYPE gangway_modelserving_groups_wanted gauge
-gangway_modelserving_groups_wanted{name="ms",namespace="default"} 4
 # HELP gangway_modelserving_rollout_in_progress Equals 1 while a rollout is in progress or paused, and 0 otherwise.
 # TYPE gangway_modelserving_rollout_in_progress gauge
 gangway_modelserving_rollout_in_progress{name="ms",namespace="default"} 1
