@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"strings"
 	"testing"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -13,12 +14,8 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/gangway-serving/gangway/gateway/adminserver"
-	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
@@ -89,27 +86,13 @@ func TestAdminAPIOfAllReplicas(t *testing.T) {
 	}
 }
 
-func TestOnlyAConfiguredAdminPortPreventsTheStart(t *testing.T) {
-	read := func(text string) adminserver.Options {
-		c, err := config.Read(write(t, []byte(text)))
-		noError(t, err)
-		return adminOptions(options{Config: c}, &startGate{}, identity.New(identity.Options{}))
-	}
-	if read(`metricsBindAddress: ":18081"`).Enabled {
-		t.Error("the admin API competes for the port of the metrics")
-	}
+func TestAnAdminPortInUsePreventsTheStart(t *testing.T) {
 	used, err := net.Listen("tcp", "127.0.0.1:0")
 	noError(t, err)
 	defer used.Close()
-	mgr, err := ctrl.NewManager(server.Config, ctrl.Options{Metrics: metricsserver.Options{BindAddress: "0"}})
-	noError(t, err)
-	for text, starts := range map[string]bool{"": true, `admin: {bindAddress: ":18081"}`: false} {
-		o := read(text)
-		o.BindAddress = used.Addr().String()
-		api, err := adminserver.SetupWithManager(mgr, o, nil)
-		noError(t, err)
-		if err := api.Start(t.Context()); (err == nil) != starts || (api.Missing() == "") != starts {
-			t.Errorf("%q: error %v, and %q is missing", text, err, api.Missing())
-		}
+	configuration := fmt.Sprintf("controllerName: example.com/clash\nadmin: {bindAddress: %q}", used.Addr())
+	log, err := start(t, server.Environment.KubeConfig, server.Namespace(t, nil), configuration).wait(t)
+	if err == nil || !strings.Contains(log, "admin.bindAddress: listen tcp "+used.Addr().String()) {
+		t.Errorf("the control plane exited with %v and logged:\n%s", err, log)
 	}
 }

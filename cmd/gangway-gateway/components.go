@@ -59,7 +59,11 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err := autoscaler.SetupWithManager(mgr, loads, metrics.Registry); err != nil {
 		return fmt.Errorf("set up the autoscaler: %w", err)
 	}
-	api, err := adminserver.SetupWithManager(mgr, adminOptions(o, gate, certificates), metrics.Registry)
+	admin := adminserver.Options{Admin: o.Admin, Ready: gate}
+	if !o.insecure {
+		admin.GetCertificate = certificates.GetCertificate
+	}
+	api, err := adminserver.SetupWithManager(mgr, admin, metrics.Registry)
 	if err != nil {
 		return fmt.Errorf("set up the admin API: %w", err)
 	}

@@ -68,6 +68,9 @@ func start(t testing.TB, kubeconfig []byte, namespace, lines string, args ...str
 	t.Helper()
 	p := &program{xds: gangwaytesting.FreeAddress(t), health: gangwaytesting.FreeAddress(t), metrics: gangwaytesting.FreeAddress(t)}
 	configuration := fmt.Appendf(nil, "xds: {bindAddress: %q, hosts: [127.0.0.1]}\nhealthBindAddress: %q\nmetricsBindAddress: %q\n%s", p.xds, p.health, p.metrics, lines)
+	if !strings.Contains(lines, "admin:") { // Control planes that run at the same time cannot share the default port.
+		configuration = fmt.Appendf(configuration, "\nadmin: {bindAddress: %q}", gangwaytesting.FreeAddress(t))
+	}
 	args = append(args, "--namespace="+namespace, "--kubeconfig="+write(t, kubeconfig), "--config="+write(t, configuration))
 	p.Program = gangwaytesting.StartProgram(t, args...)
 	return p

@@ -28,9 +28,6 @@ import (
 // Options configure a Server.
 type Options struct {
 	config.Admin
-	// Optional lets the control plane run without the admin API if it cannot listen on the address, for example because
-	// the port is in use.
-	Optional bool
 	// GetCertificate returns the serving certificate. If it is nil, the server does not use TLS.
 	GetCertificate func(*tls.ClientHelloInfo) (*tls.Certificate, error)
 	// Ready serves /readyz.
@@ -82,14 +79,10 @@ func (s *Server) Missing() string {
 func (s *Server) Start(ctx context.Context) error {
 	log := ctrl.LoggerFrom(ctx).WithName("admin")
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.options.BindAddress)
-	if err != nil && !s.options.Optional {
+	if err != nil {
 		return fmt.Errorf("admin.bindAddress: %w", err)
 	}
 	s.started.Store(true)
-	if err != nil {
-		log.Info("The admin API is off; set admin.bindAddress to a free port", "reason", err.Error())
-		return nil
-	}
 	if s.options.GetCertificate != nil {
 		listener = tls.NewListener(listener, &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: s.options.GetCertificate})
 	}

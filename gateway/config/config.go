@@ -34,8 +34,7 @@ type Config struct {
 
 // Admin configures the admin API.
 type Admin struct {
-	Enabled bool `json:"enabled"`
-	// BindAddress is the address of the admin API. By default, the API uses port 18081 if that port is free.
+	Enabled     bool   `json:"enabled"`
 	BindAddress string `json:"bindAddress"`
 	// KubernetesAuth makes the admin API accept the tokens that the Kubernetes API server authenticates and authorizes.
 	KubernetesAuth bool `json:"kubernetesAuth"`
@@ -112,7 +111,7 @@ func Default() Config {
 			RetryPeriod:   metav1.Duration{Duration: 2 * time.Second},
 		},
 		DataPlane: DataPlane{Replicas: 2},
-		Admin:     Admin{Enabled: true, KubernetesAuth: true, RequestsPerSecond: 20},
+		Admin:     Admin{Enabled: true, BindAddress: ":18081", KubernetesAuth: true, RequestsPerSecond: 20},
 		NodeStatus: NodeStatus{
 			Debounce:    metav1.Duration{Duration: 250 * time.Millisecond},
 			DebounceMax: metav1.Duration{Duration: 2 * time.Second},

@@ -72,6 +72,7 @@ func TestMistakes(t *testing.T) {
 		"no stop":              {"shutdownTimeout: 0s", `shutdownTimeout: Invalid value: "0s": must be positive`},
 		"admin API for all":    {"admin: {kubernetesAuth: false}", "admin.kubernetesAuth: Invalid value: false: the admin API would be open to everyone"},
 		"admin port in use":    {`admin: {bindAddress: ":18082"}`, "uses the same port as metricsBindAddress"},
+		"default admin port":   {`metricsBindAddress: ":18081"`, `admin.bindAddress: Invalid value: ":18081": uses the same port as metricsBindAddress`},
 		"no token file":        {"admin: {fullTokenFile: missing}", `admin.fullTokenFile: Invalid value: "missing": open missing`},
 		"pprof address":        {"pprofBindAddress: localhost", `pprofBindAddress: Invalid value: "localhost": must be host:port`},
 		"long debounce":        {"nodeStatus: {debounce: 3s}", `nodeStatus.debounceMax: Invalid value: "2s": must not be less than debounce, which is 3s`},

@@ -39,7 +39,7 @@ func (c *Config) validate() field.ErrorList {
 		{"xds.bindAddress", c.XDS.BindAddress, true},
 		{"metricsBindAddress", c.MetricsBindAddress, true},
 		{"healthBindAddress", c.HealthBindAddress, true},
-		{"admin.bindAddress", c.Admin.BindAddress, c.Admin.Enabled && c.Admin.BindAddress != ""},
+		{"admin.bindAddress", c.Admin.BindAddress, c.Admin.Enabled},
 		{"pprofBindAddress", c.PprofBindAddress, c.PprofBindAddress != ""},
 	} {
 		if !l.used {

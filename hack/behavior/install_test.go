@@ -72,8 +72,8 @@ func install(t *testing.T, v version) *installation {
 	g := &installation{version: v, api: api, xds: gangwaytesting.FreeAddress(t)}
 	kubeconfig := writeFile(t, filepath.Join(t.TempDir(), "kubeconfig"), api.Environment.KubeConfig)
 	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, "+
-		"leaderElection: {enabled: false}, dataPlane: {image: gangway, controlPlaneAddress: 'control-plane:18000'}}",
-		g.xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
+		"admin: {bindAddress: %q}, leaderElection: {enabled: false}, dataPlane: {image: gangway, controlPlaneAddress: 'control-plane:18000'}}",
+		g.xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
 	start(t, "control-plane", v.controlPlane, "--kubeconfig="+kubeconfig, "--namespace="+gangwayNamespace,
 		"--config="+writeFile(t, filepath.Join(t.TempDir(), "config.yaml"), configuration))
 
