@@ -5,6 +5,6 @@ module github.com/gangway-serving/gangway/hack/tools/crds
 go 1.27.0
 
 require (
-	github.com/kedacore/keda/v2 v2.21.0
-	sigs.k8s.io/lws v0.7.0
+	github.com/kedacore/keda/v2 v2.21.2
+	sigs.k8s.io/lws v1.1.0
 )
