@@ -17,6 +17,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -40,7 +42,7 @@ func (env *testEnv) newCache() cache.Cache {
 		env.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	if err := errors.Join(gather.Index(ctx, c), gather.IndexPodGroups(ctx, c)); err != nil {
+	if err := errors.Join(gather.Index(ctx, c), ownerindex.Add(ctx, c, volcano.API.NewGang())); err != nil {
 		env.Fatal(err)
 	}
 	done := make(chan error, 1)

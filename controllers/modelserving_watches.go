@@ -161,7 +161,7 @@ func enqueueOwner(pace *pacer) handler.EventHandler {
 
 func addOwner(q workqueue.TypedRateLimitingInterface[reconcile.Request], pace *pacer, obj client.Object) {
 	name := obj.GetLabels()[names.LabelModelServing]
-	if ref := gather.Owner(obj); ref != nil {
+	if ref := ownerindex.Owner(obj); ref != nil {
 		name = ref.Name
 	}
 	if name != "" {
@@ -204,7 +204,7 @@ func enqueueOwnersOn(reader client.Reader) handler.EventHandler {
 			return
 		}
 		for i := range pods.Items {
-			if ref := gather.Owner(&pods.Items[i]); ref != nil {
+			if ref := ownerindex.Owner(&pods.Items[i]); ref != nil {
 				q.AddAfter(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: pods.Items[i].Namespace, Name: ref.Name}}, settleDelay)
 			}
 		}

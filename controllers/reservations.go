@@ -107,28 +107,31 @@ func (r reservations) list() (all []volcano.Reservation) {
 // the queue do not trigger a reconcile.
 const queueCheckInterval = 10 * time.Second
 
-// explainPods replaces the waiting Pods in a VLLMService's snapshot with copies that explain why Volcano has not
-// admitted them to their queue. It returns the delay until the next check, or 0 if no Pod is waiting.
+// explainPods adds to a VLLMService's snapshot why Volcano has not admitted the waiting Pods to their queue.
+// It returns the delay until the next check, or 0 if no Pod is waiting.
 func (s *schedulerObjects) explainPods(ctx context.Context, snapshot *vllm.Snapshot) (again time.Duration, err error) {
 	if !slices.ContainsFunc(snapshot.Pods, volcano.IsWaiting) {
 		return 0, nil
 	}
 	gangs := s.reservations.informer
-	snapshot.Pods = slices.Clone(snapshot.Pods)
-	for i, pod := range snapshot.Pods {
-		cached, _, _ := gangs.GetStore().GetByKey(toolscache.NewObjectName(pod.Namespace, volcano.API.GangOf(pod)).String()) // A lookup in the in-memory store cannot fail.
-		switch pg, exists := cached.(*volcano.PodGroup); {
-		case !volcano.IsWaiting(pod):
-		case !gangs.HasSynced():
-			snapshot.Pods[i] = volcano.RecallPod(pod, snapshot.VLLMService.Status.Conditions)
-		case exists && volcano.AwaitsAdmission(pg):
-			scheduler, err := volcano.Observe(ctx, s.get, volcano.Support{}, map[string]string{names.AnnotationQueue: pg.Spec.Queue})
-			if err != nil {
-				return 0, err
-			}
-			scheduler.Queue.Reservations = s.reservations.list()
-			snapshot.Pods[i] = scheduler.ExplainPod(pod, pg)
+	if !gangs.HasSynced() {
+		snapshot.Blockers.Queue = volcano.RecallPodObstacles(snapshot.Pods, snapshot.VLLMService.Status.Conditions)
+		return queueCheckInterval, nil
+	}
+	snapshot.Blockers.Queue = map[string]gang.Obstacles{}
+	for _, pod := range snapshot.Pods {
+		key := toolscache.NewObjectName(pod.Namespace, volcano.API.GangOf(pod)).String()
+		cached, _, _ := gangs.GetStore().GetByKey(key) // A lookup in the in-memory store cannot fail.
+		pg, exists := cached.(*volcano.PodGroup)
+		if !volcano.IsWaiting(pod) || !exists || !volcano.AwaitsAdmission(pg) {
+			continue
 		}
+		scheduler, err := volcano.Observe(ctx, s.get, volcano.Support{}, map[string]string{names.AnnotationQueue: pg.Spec.Queue})
+		if err != nil {
+			return 0, err
+		}
+		scheduler.Queue.Reservations = s.reservations.list()
+		snapshot.Blockers.Queue[pod.Name] = scheduler.PodObstacles(pod, pg)
 	}
 	return queueCheckInterval, nil
 }

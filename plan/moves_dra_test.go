@@ -1,7 +1,6 @@
 package plan_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -20,18 +19,18 @@ import (
 func (f movingFixture) failToPrepare(name string, attempts int32, laterReasons ...string) {
 	pod := f.pod(name).Obj()
 	pod.Spec.ResourceClaims, pod.Status = []corev1.PodResourceClaim{{Name: "gpu"}}, corev1.PodStatus{Phase: corev1.PodPending}
-	event := func(kind, reason string) *corev1.Event {
+	event := func(kind, reason string) corev1.Event {
 		f.now = f.now.Add(time.Minute)
-		return &corev1.Event{
+		return corev1.Event{
 			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: name, UID: pod.UID}, Source: corev1.EventSource{Component: "kubelet"},
 			Type: kind, Reason: reason, Message: "GPU is lost", Count: attempts, LastTimestamp: metav1.NewTime(f.now),
 		}
 	}
-	events := []*corev1.Event{event(corev1.EventTypeWarning, podstate.ReasonDevicesNotPrepared)}
+	events := []corev1.Event{event(corev1.EventTypeWarning, podstate.ReasonDevicesNotPrepared)}
 	for _, reason := range laterReasons {
 		events = append(events, event(corev1.EventTypeNormal, reason))
 	}
-	f.Pods[slices.Index(f.Pods, pod)] = podstate.WithDeviceFailure(pod, events)
+	f.Blockers.Devices = podstate.FindDeviceFailures(f.Pods, events)
 	f.next()
 	f.next()
 }

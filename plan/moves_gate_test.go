@@ -65,8 +65,7 @@ func (c *gatedCluster) reconcile(f movingFixture) plan.Plan {
 	defer synctest.Wait()
 	ms, pods := f.ModelServing.DeepCopy(), slices.Clone(f.Pods)
 	defer c.Release(ms)
-	f.Nodes["spare"].Annotations = nil
-	c.Confirm(f.t.Context(), ms, pods, f.Nodes)
+	f.Moves = c.Confirm(f.t.Context(), ms, pods, f.Nodes)
 	synctest.Wait()
 	p := f.fixture.next()
 	c.Planned(ms, pods, &p.Status)

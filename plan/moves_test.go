@@ -52,7 +52,6 @@ func (f movingFixture) checkCapacity() {
 	f.t.Helper()
 	var nodes []corev1.Node
 	for _, name := range slices.Sorted(maps.Keys(f.Nodes)) {
-		f.Nodes[name].Annotations = nil
 		nodes = append(nodes, *f.Nodes[name])
 	}
 	pods := slices.Clone(*f.foreign)
@@ -62,7 +61,8 @@ func (f movingFixture) checkCapacity() {
 	read := func() (estimate.View, error) {
 		return estimate.View{Cluster: estimate.New(nodes, pods), Pods: pods}, nil
 	}
-	if err := moveroom.Confirm(f.ModelServing, f.Pods, f.Nodes, read); err != nil {
+	var err error
+	if f.Moves, err = moveroom.Confirm(f.ModelServing, f.Pods, f.Nodes, read); err != nil {
 		f.t.Fatal(err)
 	}
 }

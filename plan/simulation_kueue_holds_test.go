@@ -116,7 +116,7 @@ func (sim *simulation) recordDeletedHold(w *kueue.Workload) {
 	h := &sim.kueue.history
 	blocksQuota := isActive(w) && holdsQuota(w) && w.Annotations[versionsAnnotation] != "changed"
 	if isHeldBack(w) && hasVersions(h.founders[w.UID], h.holds.blamed[w.UID]) && !exceptUnfinishedEviction.Applies(blocksQuota) {
-		h.holds.deleted[w.UID] = deletedHold{w.Name, h.founders[w.UID], kueue.Details(w).RequeueState.RequeueAt.Time}
+		h.holds.deleted[w.UID] = deletedHold{w.Name, h.founders[w.UID], w.Status.RequeueState.RequeueAt.Time}
 	}
 }
 

@@ -83,7 +83,7 @@ func isActive(w *kueue.Workload) bool { return ptr.Deref(w.Spec.Active, true) }
 // reactivating it has no effect.
 func isHeldBack(w *kueue.Workload) bool {
 	staysDeactivated := evictionOf(w).Reason == reasonBackoffLimit && meta.IsStatusConditionFalse(w.Status.Conditions, requeued)
-	return !isActive(w) || staysDeactivated || !kueue.Details(w).RequeueState.RequeueAt.IsZero()
+	return !isActive(w) || staysDeactivated || !w.Status.RequeueState.RequeueAt.IsZero()
 }
 
 // evictionOf returns a Workload's Evicted condition, or the zero value if the Workload is not evicted.
@@ -118,7 +118,7 @@ func (sim *simulation) finishEviction(w *kueue.Workload) {
 	sim.setCondition(w.Name, requeued, eviction.Reason == reasonPreempted, eviction.Reason, eviction.Message)
 	sim.setCondition(w.Name, admitted, false, "NoReservation", "The workload has no reservation")
 	sim.setCondition(w.Name, quotaReserved, false, "Pending", eviction.Message)
-	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) { kueue.Details(w).Admission = kueue.Admission{} })
+	updateObject(sim, sim.workload(w.Name), func(w *kueue.Workload) { w.Status.Admission = kueue.Admission{} })
 }
 
 // timerOf returns the time at which waitForPodsReady will evict a Workload, or the zero time if the Workload's timer is
@@ -138,7 +138,7 @@ func (sim *simulation) timerOf(w *kueue.Workload) time.Time {
 // reconcileTimers simulates how Kueue's Workload controller handles deactivations, backoffs and timeouts.
 func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 	w = w.DeepCopy()
-	state, deadline := &kueue.Details(w).RequeueState, sim.timerOf(w)
+	state, deadline := &w.Status.RequeueState, sim.timerOf(w)
 	sim.recordTimer(w, !deadline.IsZero())
 	switch {
 	case !isActive(w) && !hasCondition(w, evicted):
@@ -169,7 +169,7 @@ func (sim *simulation) reconcileTimers(w *kueue.Workload) {
 // the Pods become Ready.
 func (sim *simulation) timeOut(w *kueue.Workload) {
 	sim.recordTimeout(w)
-	state := &kueue.Details(w).RequeueState
+	state := &w.Status.RequeueState
 	if limit := sim.kueue.config.backoffLimitCount; limit != nil && state.Count >= *limit {
 		w.Spec.Active, *state = new(false), kueue.RequeueState{}
 		sim.evictWorkload(w, reasonBackoffLimit, "The workload is deactivated due to exceeding the maximum number of re-queuing retries")
@@ -186,7 +186,7 @@ func (sim *simulation) releaseHeldWorkloads() {
 	for _, w := range sim.workloads() {
 		if isHeldBack(w) {
 			updateObject(sim, w, func(w *kueue.Workload) {
-				w.Spec.Active, kueue.Details(w).RequeueState.RequeueAt = nil, metav1.Time{}
+				w.Spec.Active, w.Status.RequeueState.RequeueAt = nil, metav1.Time{}
 				meta.RemoveStatusCondition(&w.Status.Conditions, requeued)
 			})
 		}
@@ -273,7 +273,7 @@ func (sim *simulation) admitWorkload(w *kueue.Workload) {
 	}
 	updateObject(sim, w, func(w *kueue.Workload) {
 		for _, set := range w.Spec.PodSets {
-			kueue.Details(w).Admission.PodSetAssignments = append(kueue.Details(w).Admission.PodSetAssignments, kueue.PodSetAssignment{Name: set.Name, TopologyAssignment: assignment})
+			w.Status.Admission.PodSetAssignments = append(w.Status.Admission.PodSetAssignments, kueue.PodSetAssignment{Name: set.Name, TopologyAssignment: assignment})
 		}
 	})
 	sim.setCondition(w.Name, quotaReserved, true, "QuotaReserved", "Quota reserved in ClusterQueue gpus")

@@ -129,7 +129,8 @@ func (sim *simulation) confirmCapacity(s *state.Snapshot) {
 		}
 		return estimate.View{Cluster: estimate.New(nodes, nil)}, nil
 	}
-	if err := moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, read); err != nil {
+	var err error
+	if s.Moves, err = moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, read); err != nil {
 		sim.violate("%v", err)
 	}
 }

@@ -67,7 +67,7 @@ func newCommand(o *cli.Options) *cobra.Command {
 		why.NewCommand(o),
 		gpus.NewCommand(o),
 		console.NewCommand(o),
-		preview.NewCommand(o),
+		preview.NewCommand(o, nil),
 		bundle.NewCommand(o),
 		gateway.NewCommand(o),
 		gateway.NewTop(o),

@@ -12,26 +12,23 @@ import (
 )
 
 // deviceEventReader is an optional interface of the live reader. It offers a cheaper way to find the Events that
-// podstate.WithDeviceFailure needs.
+// podstate.FindDeviceFailures needs.
 type deviceEventReader interface {
 	DeviceEvents(ctx context.Context, namespace string) ([]corev1.Event, error)
 }
 
-// addDeviceFailures replaces each Pod whose DRA devices the kubelet cannot prepare with a copy that records the failure. An error is
-// only logged, because the model must still scale and recover.
-func addDeviceFailures(ctx context.Context, live client.Reader, pods []*corev1.Pod) {
+// readDeviceFailures finds the Pods whose DRA devices the kubelet cannot prepare. An error is only logged, because the
+// model must still scale and recover.
+func readDeviceFailures(ctx context.Context, live client.Reader, pods []*corev1.Pod) podstate.DeviceFailures {
 	if !slices.ContainsFunc(pods, podstate.MayAwaitDevices) {
-		return
+		return nil
 	}
 	events, err := readDeviceEvents(ctx, live, pods[0].Namespace)
 	if err != nil {
 		log.FromContext(ctx).V(1).Info("The Events of Pods with DRA devices cannot be read", "error", err)
-		return
+		return nil
 	}
-	byPod := podstate.EventsByPod(events)
-	for i, pod := range pods {
-		pods[i] = podstate.WithDeviceFailure(pod, byPod[pod.Name])
-	}
+	return podstate.FindDeviceFailures(pods, events)
 }
 
 func readDeviceEvents(ctx context.Context, live client.Reader, namespace string) ([]corev1.Event, error) {

@@ -77,7 +77,7 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if s.Pods, err = owned(ctx, g, ms, &corev1.Pod{}, &corev1.PodList{}); err != nil {
 		return s, err
 	}
-	addDeviceFailures(ctx, g.Live, s.Pods)
+	s.Blockers.Devices = readDeviceFailures(ctx, g.Live, s.Pods)
 	if s.Services, err = owned(ctx, g, ms, &corev1.Service{}, &corev1.ServiceList{}); err != nil {
 		return s, err
 	}
@@ -108,8 +108,8 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	return s, err
 }
 
-// addNodes adds to the snapshot the few Nodes that affect the plan. The unread argument holds the Pods that the planner
-// must examine, which excludes the Pods of healthy, unchanged ServingGroups.
+// addNodes adds to the snapshot the few Nodes that affect the plan, and which replicas can move. The unread argument
+// holds the Pods that the planner must examine, which excludes the Pods of healthy, unchanged ServingGroups.
 func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread []*corev1.Pod) (err error) {
 	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread, modelinfo.DrainingNodes(&s.ModelServing.Status))
 	if err != nil {
@@ -122,13 +122,14 @@ func (g *ModelServings) addNodes(ctx context.Context, s *state.Snapshot, unread 
 		return err
 	}
 	if g.Moves != nil {
-		g.Moves.Confirm(ctx, s.ModelServing, s.Pods, s.Nodes)
+		s.Moves = g.Moves.Confirm(ctx, s.ModelServing, s.Pods, s.Nodes)
 		return nil
 	}
-	return moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
+	s.Moves, err = moveroom.Confirm(s.ModelServing, s.Pods, s.Nodes, func() (capacity.View, error) {
 		found, err := nodeinventory.Read(ctx, g.Live, s.ModelServing.Namespace)
 		return found.View, err
 	})
+	return err
 }
 
 // addMissingRevisions reads the ControllerRevisions that are in use but not in the cache from the API server. Another
@@ -177,10 +178,10 @@ func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error
 	return nil
 }
 
-// list fills list with the cached objects in the namespace of ms whose IndexOwner value is owner.
+// list fills list with the cached objects in the namespace of ms that the owner index lists under owner.
 func (g *ModelServings) list(ctx context.Context, ms *workloadv1alpha1.ModelServing, owner string, list client.ObjectList) error {
 	err := g.Cache.List(ctx, list, client.InNamespace(ms.Namespace),
-		client.MatchingFields{IndexOwner: owner}, client.UnsafeDisableDeepCopy)
+		client.MatchingFields{ownerindex.Field: owner}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return fmt.Errorf("list the %T of ModelServing %q: %w", list, ms.Name, err)
 	}

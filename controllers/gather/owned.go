@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 )
 
 // owned returns the objects of a kind that ms controls.
@@ -18,7 +19,7 @@ func owned[T client.Object](ctx context.Context, g *ModelServings, ms *workloadv
 	// Read the informer's index directly if possible. Even without a deep copy, List copies each struct, which takes
 	// longer than computing the plan.
 	if indexer := indexerOf(ctx, g.Cache, kind); indexer != nil {
-		items, err := indexer.ByIndex("field:"+IndexOwner, ms.Namespace+"/"+string(ms.UID))
+		items, err := indexer.ByIndex("field:"+ownerindex.Field, ms.Namespace+"/"+string(ms.UID))
 		if err != nil {
 			return nil, fmt.Errorf("list the %T of ModelServing %q: %w", list, ms.Name, err)
 		}

@@ -55,7 +55,7 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
-	addDeviceFailures(ctx, cmp.Or(g.Live, g.Cache), s.Pods)
+	s.Blockers.Devices = readDeviceFailures(ctx, cmp.Or(g.Live, g.Cache), s.Pods)
 	s.RunningTemplates, err = readRunningTemplates(ctx, cmp.Or(g.Live, g.Cache), s.Deployment, s.Pods)
 	if err != nil {
 		return fail(err)

@@ -32,8 +32,6 @@ type Estimate struct {
 	// Shortages explains why the Pods do not fit into the nodes' free capacity. It has one entry for each set of Pods
 	// that need the same nodes.
 	Shortages []Shortage
-	// Exceeded lists the quotas and queues that have too little left for the Pods.
-	Exceeded []Excess
 	// NotCounted lists the constraints on these Pods that the scheduler considers and the estimate ignores, such as
 	// "inter-Pod affinity".
 	NotCounted []string
@@ -42,17 +40,8 @@ type Estimate struct {
 }
 
 // Estimate checks whether Pods that are not yet on the cluster's nodes would all fit at once, and explains any
-// shortage.
+// shortage. It considers only the nodes, and not the cluster's Limits.
 func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
-	e := c.estimateNodes(pods)
-	e.Exceeded = c.Limits.Exceeded(pods)
-	if len(e.Exceeded) > 0 {
-		e.Verdict = DoesNotFit
-	}
-	return e
-}
-
-func (c *Cluster) estimateNodes(pods []*corev1.Pod) Estimate {
 	c, q := c.newQuery(pods)
 	e := Estimate{Verdict: c.verdict(q), NotCounted: c.notCounted(pods, q), hasUnreadClaims: c.hasUnreadClaims}
 	if e.Verdict != DoesNotFit {

@@ -234,7 +234,7 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 			e := clusterOf(c.nodes, c.pods).Estimate(c.gang)
 			var got []string
 			for _, s := range e.Shortages {
-				got = slices.Concat(got, []string{s.Lack()}, s.Why("team"), []string{strings.Join(s.Ways("team"), " | ")})
+				got = slices.Concat(got, []string{s.Lack()}, s.Why("team"), []string{strings.Join(s.Fixes("team", nil), " | ")})
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" || e.Verdict != capacity.DoesNotFit {
 				t.Errorf("verdict %v; -want +got:\n%s", e.Verdict, diff)

@@ -67,8 +67,3 @@ func (Limits) KueueCaveat(pods []*corev1.Pod) string {
 	}
 	return "Kueue's quota and flavors"
 }
-
-// LacksKueueQueue always returns false.
-//
-// Deprecated: The estimate does not read Kueue's queues. Kueue reports a missing queue in the status of the Workload.
-func (Limits) LacksKueueQueue([]*corev1.Pod) bool { return false }

@@ -122,7 +122,7 @@ func TestLimits(t *testing.T) {
 			before, pods := l.cluster(), []*corev1.Pod{l.asked}
 			after := before.Without(func(pod *corev1.Pod) bool { return pod == l.old })
 			for c, want := range map[*capacity.Cluster]bool{before: tt.fits == now, after: tt.fits != never} {
-				got := [...]bool{c.WithinLimits(pods), c.HasRoom(pods), c.MayHaveRoom(pods), c.Estimate(pods).Verdict == capacity.Fits}
+				got := [...]bool{c.WithinLimits(pods), c.HasRoom(pods), c.MayHaveRoom(pods), len(c.Limits.Exceeded(pods)) == 0}
 				if got != [...]bool{want, want, want, want} {
 					t.Errorf("the answers are %v (with the model old: %t), but the Pod fits %s", got, c == before, tt.fits)
 				}

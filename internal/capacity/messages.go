@@ -147,7 +147,7 @@ func DescribeHolders(holders []Holder, resource corev1.ResourceName, namespace s
 	var rest int64
 	for i, h := range holders {
 		if i < maxListed || len(holders) == maxListed+1 {
-			parts = append(parts, h.SeenFrom(namespace)+" is using "+Format(resource, h.Amount))
+			parts = append(parts, h.Owner.SeenFrom(namespace)+" is using "+Format(resource, h.Amount))
 		} else {
 			rest += h.Amount
 		}
@@ -181,11 +181,9 @@ var transientTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.i
 // IsTransientTaint reports whether a taint marks a node that is unhealthy, still starting, or about to be removed.
 func IsTransientTaint(taint string) bool { return transientTaint.MatchString(taint) }
 
-// Ways returns the suggested fixes, worded for a user in the given namespace. Each fix resolves the shortage on its
+// Fixes returns the suggested fixes, worded for a user in the given namespace. Each fix resolves the shortage on its
 // own.
-func (s Shortage) Ways(namespace string) []string { return s.fixes(namespace, nil) }
-
-func (s Shortage) fixes(namespace string, scalers ScalerLookup) []string {
+func (s Shortage) Fixes(namespace string, scalers ScalerLookup) []string {
 	if s.problem != nil {
 		return s.problem.fixes
 	}

@@ -38,13 +38,9 @@ func OwnerOf(pod *corev1.Pod) modelinfo.ID {
 	return modelinfo.ID{Namespace: pod.Namespace, Kind: strings.ToLower(controller.Kind), Name: controller.Name}
 }
 
-// Owner identifies the workload that a Pod belongs to. The type alias preserves the field name Holder.Owner, which is
-// part of the public API through explain.Observed.
-type Owner = modelinfo.ID
-
 // Holder is a workload, and the amount of a resource that its Pods use.
 type Holder struct {
-	Owner
+	Owner  modelinfo.ID
 	Amount int64
 }
 
@@ -70,7 +66,7 @@ func largestFirst(amounts map[modelinfo.ID]int64) []Holder {
 		holders = append(holders, Holder{owner, amount})
 	}
 	slices.SortFunc(holders, func(a, b Holder) int {
-		return cmp.Or(cmp.Compare(b.Amount, a.Amount), a.Compare(b.Owner))
+		return cmp.Or(cmp.Compare(b.Amount, a.Amount), a.Owner.Compare(b.Owner))
 	})
 	return holders
 }

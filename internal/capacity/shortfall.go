@@ -18,10 +18,7 @@ type Shortfall struct {
 // WithShortfalls returns a copy of the cluster with an extra limit for each shortfall. The waiting Pod exceeds that
 // limit until enough Pods are removed to cover the shortfall. The pods argument is the slice that the cluster was built
 // from, and the keys of Shortfall.Held must point into it.
-//
-// WithShortfalls is not a method because Cluster appears in signatures of the released Go API, so a method would make
-// Shortfall part of that API too.
-func WithShortfalls(c *Cluster, waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
+func (c *Cluster) WithShortfalls(waiting *corev1.Pod, shortfalls []Shortfall, pods []corev1.Pod) *Cluster {
 	if len(shortfalls) == 0 {
 		return c
 	}

@@ -112,11 +112,11 @@ func (v View) explainNodes(pods []*corev1.Pod) Account {
 		why := append(v.holders(pods), "you do not have permission to list nodes, so the free capacity is unknown")
 		return Account{Why: append(why, describeUncounted(v.Limits.notCounted(pods))...)}
 	}
-	namespace, e := pods[0].Namespace, v.Cluster.estimateNodes(pods)
+	namespace, e := pods[0].Namespace, v.Cluster.Estimate(pods)
 	a := Account{HasRoom: e.Verdict == Fits, LacksNodes: len(e.Shortages) > 0}
 	for i, s := range e.Shortages {
 		a.Why = append(a.Why, s.Why(namespace)...)
-		fixes := s.fixes(namespace, v.HolderScalers)
+		fixes := s.Fixes(namespace, v.HolderScalers)
 		switch {
 		case i == 0:
 			a.Lack, a.Ways = s.Lack(), fixes

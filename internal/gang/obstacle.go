@@ -2,6 +2,7 @@ package gang
 
 import (
 	"slices"
+	"strings"
 )
 
 // ObstacleKind classifies an Obstacle. The kinds that attribute the problem to a queue come last, from the least to the
@@ -40,6 +41,11 @@ func (all Obstacles) Messages() (messages []string) {
 		messages = append(messages, o.Message)
 	}
 	return messages
+}
+
+// AppendTo returns a scheduler's message, followed by the message of each obstacle.
+func (all Obstacles) AppendTo(message string) string {
+	return strings.Join(append([]string{message}, all.Messages()...), "; ")
 }
 
 // Has reports whether any obstacle is of a kind.

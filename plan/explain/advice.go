@@ -56,10 +56,6 @@ func problemOfGroup(g *plan.GroupState) podproblem.Problem {
 }
 
 // problemOfPod returns the problem of a single Pod. The reason is empty if the Pod has no problem.
-func problemOfPod(pod *corev1.Pod) podproblem.Problem {
-	p := ptr.Deref(podproblem.First(pod), podproblem.Problem{})
-	if p.Reason == workloadv1alpha1.ReasonUnschedulable {
-		p.Obstacle = volcano.PodObstacles(pod).MostSpecific()
-	}
-	return p
+func (x *explanation) problemOfPod(pod *corev1.Pod) podproblem.Problem {
+	return ptr.Deref(podproblem.First(x.blockers, pod), podproblem.Problem{})
 }

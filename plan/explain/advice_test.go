@@ -47,7 +47,7 @@ func TestAContainersLogDoesNotChooseTheAdvice(t *testing.T) {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "p"}, Status: corev1.PodStatus{InitContainerStatuses: []corev1.ContainerStatus{{
 			Name: "c", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, Message: log}},
 		}}}}
-		problem := problemOfPod(pod)
+		problem := new(explanation).problemOfPod(pod)
 		if got, want := advice(problem), "read its logs: kubectl logs p -c c --previous"; got != want || !strings.Contains(problem.Message, log) {
 			t.Errorf("the advice for %q is %q, want %q", problem.Message, got, want)
 		}

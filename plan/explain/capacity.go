@@ -72,7 +72,7 @@ func (x *explanation) pendingGroup(g *plan.GroupState, f Finding, shown podprobl
 			w.pods = append(w.pods, podstoschedule.OfReplica(r)...)
 		}
 	}
-	ofPods := ptr.Deref(podproblem.First(w.pods...), podproblem.Problem{})
+	ofPods := ptr.Deref(podproblem.First(x.blockers, w.pods...), podproblem.Problem{})
 	// A scheduler ignores a Pod until its ResourceClaims exist, so for such a Pod the status can only report that it is
 	// not scheduled, is ignored, or is part of a recovery.
 	isRecovering := g.Problem != nil && g.Problem.Reason == workloadv1alpha1.ReasonRecovering
@@ -163,8 +163,8 @@ func isPositive(n *intstr.IntOrString) bool {
 func (x *explanation) pendingPod(s vllm.Snapshot, pod *corev1.Pod, f Finding) (pendingReplica, bool) {
 	var obstacles gang.Obstacles
 	switch {
-	case problemOfPod(pod).Reason == workloadv1alpha1.ReasonUnschedulable:
-		obstacles = volcano.PodObstacles(pod)
+	case x.problemOfPod(pod).Reason == workloadv1alpha1.ReasonUnschedulable:
+		obstacles = x.blockers.Queue[pod.Name]
 	case capacity.IsWaiting(pod) && x.blocksClaims([]*corev1.Pod{pod}):
 		f.Why, f.Next = []string{claimsAreBlocked}, nil
 	default:

@@ -37,7 +37,7 @@ func (x *explanation) nodesOfReplicas(replicas ...*state.Replica) []Finding {
 func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 	findings := x.nodeFindings(pods)
 	for _, pod := range sorted(pods) {
-		p := &state.Pod{Pod: pod}
+		p := x.blockers.Pod(pod)
 		failures := swapstartup.EngineFailures([]*state.Pod{p})
 		if len(failures) > 0 && !p.IsFinished() && anyHasServed(all, pod, appsv1.DefaultDeploymentUniqueLabelKey) {
 			findings = append(findings, failingNode(failures[0]))
@@ -225,8 +225,8 @@ func adviceFor(errorText, aboutNode string) string {
 	return aboutNode
 }
 
-func failsToStart(pod *corev1.Pod) bool {
-	return len(swapstartup.EngineFailures([]*state.Pod{{Pod: pod}})) > 0
+func (x *explanation) failsToStart(pod *corev1.Pod) bool {
+	return len(swapstartup.EngineFailures([]*state.Pod{x.blockers.Pod(pod)})) > 0
 }
 
 func moveByHand(pod *corev1.Pod) string {

@@ -25,8 +25,9 @@ type explanation struct {
 	ms       *workloadv1alpha1.ModelServing
 	snapshot state.Snapshot
 	plan     plan.Explanation
-	// nodes maps names to the observed Nodes. It is set for both a ModelServing and a VLLMService.
-	nodes map[string]*corev1.Node
+	// nodes and blockers come from the snapshot. They are set for both a ModelServing and a VLLMService.
+	nodes    map[string]*corev1.Node
+	blockers state.Blockers
 	// needsNewQuota is true if a replica that a rollout stops does not pass its Kueue quota to its successor.
 	needsNewQuota bool
 }
@@ -35,7 +36,7 @@ func newExplanation(s state.Snapshot, o Observed) *explanation {
 	ms := s.ModelServing
 	s.Route.HTTPRoute = withPlannedUpdate(s.Route.HTTPRoute, plan.Compute(s, o.Now).Sequences, ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady, ms.Generation)
 	p := plan.Explain(s, o.Now)
-	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, plan: p, needsNewQuota: kueue.NeedsNewQuota(p.Status.Conditions)}
+	return &explanation{Observed: o, ms: ms, snapshot: s, nodes: s.Nodes, blockers: s.Blockers, plan: p, needsNewQuota: kueue.NeedsNewQuota(p.Status.Conditions)}
 }
 
 // ModelServing explains how a ModelServing differs from its spec, why it does, and what Gangway will do next.

@@ -154,7 +154,7 @@ func (x *explanation) unhealthyDevices(node *corev1.Node, pods []*corev1.Pod) *F
 	}
 	slices.Sort(why)
 	remedy := "until the node is repaired, keep new Pods off it with kubectl cordon " + node.Name
-	if i := slices.IndexFunc(pods, failsToStart); i >= 0 {
+	if i := slices.IndexFunc(pods, x.failsToStart); i >= 0 {
 		remedy = moveByHand(pods[i])
 	}
 	return &Finding{State: "unhealthy device", Why: slices.Compact(why), Advice: remedy + "; Gangway does not stop Pods because of this report"}

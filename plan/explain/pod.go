@@ -211,7 +211,7 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 			return a
 		}
 	default:
-		problem := problemOfPod(pod.Pod)
+		problem := x.problemOfPod(pod.Pod)
 		f.State, f.Why = "not Ready", []string{x.notReady(pod.Pod)}
 		if pod.Spec.NodeName == "" {
 			f.State = "Pending"

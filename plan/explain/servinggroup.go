@@ -192,7 +192,7 @@ func (x *explanation) problem(g *plan.GroupState) string {
 
 // notReady explains why a Pod is not Ready, for how long, and which probe failed last.
 func (x *explanation) notReady(pod *corev1.Pod) string {
-	_, message, _ := status.DiagnosePods([]*corev1.Pod{pod})
+	_, message, _ := status.DiagnosePods(x.blockers, pod)
 	since := pod.CreationTimestamp.Time
 	if c := (&state.Pod{Pod: pod}).ReadySince(); !c.IsZero() {
 		since = c

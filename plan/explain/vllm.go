@@ -96,7 +96,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 }
 
 func newVLLMExplanation(s vllm.Snapshot, o Observed) *explanation {
-	return &explanation{Observed: o, nodes: s.Nodes, needsNewQuota: kueue.ManagesAny(s.Pods)}
+	return &explanation{Observed: o, nodes: s.Nodes, blockers: s.Blockers, needsNewQuota: kueue.ManagesAny(s.Pods)}
 }
 
 // keepFailedWrites copies the observed conditions about rejected writes into a plan that still has writes, because a
@@ -131,20 +131,20 @@ func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings 
 		}
 	}
 	if len(finished) > 0 {
-		findings = append(findings, finishedPodsFinding(finished, cleanup))
+		findings = append(findings, x.finishedPodsFinding(finished, cleanup))
 	}
 	return slices.Concat(x.gatedPods(s, s.Pods), x.explainPending(waiters, x.fewerPods(s)), findings)
 }
 
 // finishedPodsFinding returns a single finding for all Pods that their nodes have rejected or evicted. It takes the
 // cause from the newest Pod.
-func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
+func (x *explanation) finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 	newest := slices.MaxFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	f := Finding{Subject: "Pod", State: "terminated, and no longer counted as a replica", Next: next}
 	for _, pod := range pods {
 		f.Names = append(f.Names, pod.Name)
 	}
-	if _, cause, _ := status.DiagnosePods([]*corev1.Pod{newest}); cause != "" {
+	if _, cause, _ := status.DiagnosePods(x.blockers, newest); cause != "" {
 		f.Why = []string{cause}
 	}
 	if node := newest.Spec.NodeName; node != "" {
@@ -202,7 +202,7 @@ func (x *explanation) podFinding(pod *corev1.Pod) (f Finding, ready bool) {
 		addEviction(&f, pod)
 		return f, false
 	}
-	problem := problemOfPod(pod)
+	problem := x.problemOfPod(pod)
 	if problem.Reason == "" {
 		return f, true
 	}

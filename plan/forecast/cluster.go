@@ -73,7 +73,7 @@ func (c *cluster) snapshot() state.Snapshot {
 		ModelServing: c.modelServing,
 		Revisions:    c.revisions.list, Pods: c.pods.list, Services: c.services.list,
 		Nodes: c.observed.Nodes, Schedulers: c.observed.Schedulers, Route: c.route, Orphans: c.observed.Orphans,
-		Weights: c.observed.Weights,
+		Moves: c.observed.Moves, Blockers: c.observed.Blockers, Weights: c.observed.Weights,
 	}
 	for _, of := range c.gangs {
 		s.Gangs = append(s.Gangs, of.list...)

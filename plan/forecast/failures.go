@@ -28,13 +28,13 @@ func templateOf(p *corev1.Pod) template {
 	return template{p.Labels[names.LabelRoleTemplateHash], p.Labels[names.LabelEntry] == names.EntryValue}
 }
 
-func findFailures(pods []*corev1.Pod) failures {
+func findFailures(pods []*corev1.Pod, blockers state.Blockers) failures {
 	f := failures{images: map[string]corev1.ContainerState{}, templates: map[template]*corev1.Pod{}}
 	for _, p := range pods {
 		if p.DeletionTimestamp != nil || state.IsReady(p) {
 			continue
 		}
-		switch reason, _, _ := status.DiagnosePods([]*corev1.Pod{p}); reason {
+		switch reason, _, _ := status.DiagnosePods(blockers, p); reason {
 		case workloadv1alpha1.ReasonImagePullFailed:
 			eachContainer(p, func(image string, c *corev1.ContainerStatus) {
 				if w := c.State.Waiting; w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing" {

@@ -12,11 +12,11 @@ import (
 )
 
 // isRestarting reports whether a Pod has been updated in place and is expected to become Ready again.
-func isRestarting(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
+func isRestarting(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, blockers state.Blockers) bool {
 	if pod.Annotations[names.AnnotationInPlaceUpdate] == "" {
 		return false
 	}
-	reason, _, transient := status.DiagnosePods([]*corev1.Pod{pod})
+	reason, _, transient := status.DiagnosePods(blockers, pod)
 	hasLastingProblem := reason != "" && !transient
 	return !hasLastingProblem && slices.ContainsFunc(ms.Status.InPlaceUpdates, func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
 		return !u.TimedOut && u.Group == pod.Labels[names.LabelGroup] && slices.Contains(u.RoleIDs, pod.Labels[names.LabelRoleID])

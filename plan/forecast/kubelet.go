@@ -29,7 +29,10 @@ type kubelet struct {
 }
 
 func newKubelet(c *cluster) kubelet {
-	k := kubelet{initial: make(map[string]*corev1.Pod, len(c.pods.list)), starting: map[string]bool{}, failures: findFailures(c.pods.list)}
+	k := kubelet{
+		initial: make(map[string]*corev1.Pod, len(c.pods.list)), starting: map[string]bool{},
+		failures: findFailures(c.pods.list, c.observed.Blockers),
+	}
 	deadline := time.Duration(ptr.Deref(c.modelServing.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second
 	for _, pod := range c.pods.list {
 		k.initial[pod.Name] = pod
@@ -40,13 +43,13 @@ func newKubelet(c *cluster) kubelet {
 			}
 			continue
 		}
-		if isRestarting(c.modelServing, pod) {
+		if isRestarting(c.modelServing, pod, c.observed.Blockers) {
 			k.starting[pod.Name] = true
 		}
 		if p.HasBeenReady() || !c.now.Before(pod.CreationTimestamp.Add(deadline)) {
 			continue
 		}
-		if _, _, transient := status.DiagnosePods([]*corev1.Pod{pod}); transient {
+		if _, _, transient := status.DiagnosePods(c.observed.Blockers, pod); transient {
 			k.starting[pod.Name] = true
 		}
 	}

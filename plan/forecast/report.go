@@ -64,7 +64,7 @@ func (c *cluster) report(f *Forecast) {
 		default:
 			f.Recreated = append(f.Recreated, p.Name)
 		}
-		reason, message, _ := status.DiagnosePods([]*corev1.Pod{p})
+		reason, message, _ := status.DiagnosePods(c.observed.Blockers, p)
 		if p.DeletionTimestamp != nil {
 			reason, message = workloadv1alpha1.ReasonPodTerminating, fmt.Sprintf("Pod %q is stuck in Terminating", p.Name)
 		}

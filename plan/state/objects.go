@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -66,7 +67,7 @@ func (v *View) positionObjects() map[int][]positionedObject {
 
 // addObjects builds a group's role replicas, in order, from its objects. Groups do not share a backing array, because a
 // group can outlive its View.
-func (g *Group) addObjects(positioned []positionedObject) {
+func (g *Group) addObjects(positioned []positionedObject, failures podstate.DeviceFailures) {
 	slices.SortFunc(positioned, func(a, b positionedObject) int {
 		return cmp.Or(strings.Compare(a.role, b.role), cmp.Compare(a.replica, b.replica), cmp.Compare(a.index, b.index))
 	})
@@ -87,7 +88,7 @@ func (g *Group) addObjects(positioned []positionedObject) {
 			}
 		case *corev1.Pod:
 			labeled := origin{o.Labels[names.LabelRevision], o.Labels[names.LabelRoleTemplateHash]}
-			r.Pods = append(r.Pods, &Pod{Pod: o, Index: at.index, Ready: IsReady(o), origin: labeled})
+			r.Pods = append(r.Pods, &Pod{Pod: o, Index: at.index, Ready: IsReady(o), DeviceFailure: failures.Of(o), origin: labeled})
 		case gang.Object:
 			g.AllGangs = append(g.AllGangs, o)
 		}

@@ -27,6 +27,8 @@ type Pod struct {
 	// Updating is true if the Pod's role replica is being updated in place. AwaitsImages is true if that update has not
 	// changed this Pod's images yet.
 	Updating, AwaitsImages bool
+	// DeviceFailure is set while the kubelet cannot prepare the Pod's DRA devices.
+	DeviceFailure *podstate.DeviceFailure
 
 	// origin identifies the Pod's template, and is set for Pods in a View. It differs from the Pod's labels if those
 	// are wrong.

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
@@ -43,8 +44,13 @@ type Snapshot struct {
 	// Any other Pod's Node is included if it may be disrupted. If such a Node is unreachable, all Nodes are included.
 	//
 	// For a replica that may move after failed startups, the map also includes one other Node on which the replica
-	// could run, if there is one. An annotation on that Node says whether the cluster has capacity for the move.
+	// could run, if there is one.
 	Nodes map[string]*corev1.Node
+	// Moves says whether the cluster has capacity to move those replicas.
+	Moves moveroom.Results
+
+	// Blockers holds what keeps Pods from starting although their status does not show it.
+	Blockers Blockers
 
 	// Schedulers holds the features and the state of each gang scheduler.
 	Schedulers schedulers.Set

@@ -105,7 +105,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	for _, ordinal := range slices.Sorted(maps.Keys(positioned)) {
 		g := &Group{Ordinal: ordinal, Name: names.Group(ms.Name, ordinal)}
 		v.Groups = append(v.Groups, g)
-		g.addObjects(positioned[ordinal])
+		g.addObjects(positioned[ordinal], s.Blockers.Devices)
 		for _, r := range g.Replicas {
 			r.markRemovals(removals)
 		}

@@ -86,7 +86,7 @@ func (d *diagnoser) gangPending(g *Group) *podproblem.Problem {
 	var details podproblem.Details
 	if message != "" {
 		details.Obstacle = obstacles.MostSpecific()
-		message = withNeed(withObstacles(volcano.Reason(message), obstacles), waiting)
+		message = withNeed(obstacles.AppendTo(volcano.Reason(message)), waiting)
 	}
 	if p := d.notProcessed(g); message == "" && p != nil {
 		details.Cause = podproblem.IgnoredByScheduler
@@ -165,7 +165,7 @@ func (d *diagnoser) unschedulable(g *Group) *podproblem.Problem {
 		return nil
 	}
 	_, obstacles := scheduler.Diagnose(main, podstoschedule.OfGang(scheduler, main, g.Group))
-	found.Message, found.Obstacle = withObstacles(found.Message, obstacles), obstacles.MostSpecific()
+	found.Message, found.Obstacle = obstacles.AppendTo(found.Message), obstacles.MostSpecific()
 	return found
 }
 

@@ -5,6 +5,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 func TestDiagnosePodsReportsTheEvictionOfACrashedPod(t *testing.T) {
@@ -18,7 +20,7 @@ func TestDiagnosePodsReportsTheEvictionOfACrashedPod(t *testing.T) {
 			ContainerStatuses: []corev1.ContainerStatus{killed},
 		},
 	}
-	reason, message, transient := DiagnosePods([]*corev1.Pod{pod})
+	reason, message, transient := DiagnosePods(state.Blockers{}, pod)
 	const want = `Pod "a" is in phase Failed: Evicted: low on memory; container "server": exit code 137: Error`
 	if reason != "PodFailed" || message != want || transient {
 		t.Errorf("DiagnosePods: %s, %s, transient %t; want PodFailed, %s", reason, message, transient, want)

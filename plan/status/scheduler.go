@@ -1,8 +1,6 @@
 package status
 
 import (
-	"strings"
-
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 )
@@ -37,8 +35,4 @@ func (d *diagnoser) queueRejects(g *Group) *podproblem.Problem {
 		return nil
 	}
 	return &podproblem.Problem{Reason: refusal.Reason, Message: refusal.Message, Details: podproblem.Details{Cause: podproblem.QueueRefusal}}
-}
-
-func withObstacles(message string, obstacles gang.Obstacles) string {
-	return strings.Join(append([]string{message}, obstacles.Messages()...), "; ")
 }

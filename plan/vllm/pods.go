@@ -62,7 +62,7 @@ func finishedPods(s Snapshot) []*corev1.Pod {
 func diagnosePods(s Snapshot) (reason, message string, transient bool) {
 	reason, message, transient = diagnoseCurrentPods(s)
 	if finished := finishedPods(s); reason == "" && len(finished) > 0 {
-		return status.DiagnosePods(finished[:1])
+		return status.DiagnosePods(s.Blockers, finished[0])
 	}
 	return reason, message, transient
 }
@@ -82,7 +82,7 @@ func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
 	if s.admission.hasGated {
 		pods = slices.DeleteFunc(pods, kueue.IsGated) // Kueue is about to admit these Pods, or to report why it cannot.
 	}
-	reason, message, transient = status.DiagnosePods(pods)
+	reason, message, transient = status.DiagnosePods(s.Blockers, pods...)
 	args := &s.VLLMService.Spec.EngineArgs
 	isOmitted := args.Omit != nil && slices.Contains(*args.Omit, v1alpha1.EngineArgMaxModelLen)
 	if strings.Contains(message, contextTooLong) && !isOmitted {
@@ -101,7 +101,7 @@ func deleteFinishedPods(s Snapshot) []action.Action {
 	}
 	var deletions []action.Action
 	for _, pod := range finished {
-		_, cause, _ := status.DiagnosePods([]*corev1.Pod{pod})
+		_, cause, _ := status.DiagnosePods(s.Blockers, pod)
 		deletions = append(deletions, action.Action{Verb: action.Delete, Object: pod, Reason: reasonFinished, Event: &action.Event{
 			Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonPodFailed,
 			Message: fmt.Sprintf("deleting a Pod that terminated on node %q: %s", pod.Spec.NodeName, cause),

@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // Snapshot is what was observed for one VLLMService. The planner treats it as read-only.
@@ -43,6 +44,8 @@ type Snapshot struct {
 
 	// Pods are the Pods that match the Deployment's selector, in any order.
 	Pods []*corev1.Pod
+	// Blockers holds what keeps Pods from starting although their status does not show it.
+	Blockers state.Blockers
 
 	// Nodes holds the nodes of the terminating Pods. A node that is missing from the map does not exist. If the map is
 	// nil, nothing is known about nodes, and no Pod is force deleted.

@@ -48,7 +48,7 @@ func analyzeStartup(s Snapshot, faults []action.Fault, now time.Time) (swapstart
 		seen.MixesTemplates, seen.HasAllPods = isStale || isRollingOut(s), seen.HasAllPods && !isStale
 		for _, pod := range s.Pods {
 			if s.ownsPod(pod) && pod.DeletionTimestamp == nil {
-				seen.Pods = append(seen.Pods, &state.Pod{Pod: pod})
+				seen.Pods = append(seen.Pods, s.Blockers.Pod(pod))
 			}
 		}
 	}

@@ -69,8 +69,8 @@ func quotaWarnings(model, old *queuedModel, s ClusterState) []Warning {
 		return sharedTimeoutWarnings(ms, nil)
 	}
 	var admitted []kueue.Workload
-	if s.Kueue != nil && s.Kueue.Admitted != nil {
-		admitted = *s.Kueue.Admitted
+	if s.Kueue != nil {
+		admitted = s.Kueue.Admitted
 	}
 	return slices.Concat(sharedTimeoutWarnings(ms, admitted), rolloutQuotaWarnings(ms, oldMS), topologyScaleDownWarnings(ms, oldMS, admitted))
 }

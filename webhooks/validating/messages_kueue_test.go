@@ -46,8 +46,8 @@ func oneRoleInQueue(replicas int32) *gangwaytesting.ModelServingWrapper {
 // withWorkload returns a cluster in which replicas of the role "server" share a Workload.
 func withWorkload(replicas int, assignment kueue.PodSetAssignment) validating.ClusterState {
 	w := kueue.Workload{Spec: kueue.WorkloadSpec{PodSets: []kueue.PodSet{{Name: "server-eabcdef", Count: replicas}}}}
-	kueue.Details(&w).Admission.PodSetAssignments = []kueue.PodSetAssignment{assignment}
-	return withKueue(kueue.ForAdmission{Enabled: true, Admitted: &[]kueue.Workload{w}})
+	w.Status.Admission.PodSetAssignments = []kueue.PodSetAssignment{assignment}
+	return withKueue(kueue.ForAdmission{Enabled: true, Admitted: []kueue.Workload{w}})
 }
 
 func changed(w *gangwaytesting.ModelServingWrapper, changes ...func(*workloadv1alpha1.ModelServing)) *workloadv1alpha1.ModelServing {

@@ -124,11 +124,7 @@ func (o *Observer) VLLMService(ctx context.Context, v *aiinfrav1alpha1.VLLMServi
 	if err != nil {
 		return s, fmt.Errorf("read the objects of VLLMService %q: %w", v.Name, err)
 	}
-	for i, pod := range s.Pods {
-		if volcano.IsWaiting(pod) {
-			s.Pods[i] = volcano.RecallPod(pod, v.Status.Conditions)
-		}
-	}
+	s.Blockers.Queue = volcano.RecallPodObstacles(s.Pods, v.Status.Conditions)
 	o.assumeGateway(ctx, v, &s.Route)
 	o.noteDownload(&s.Weights)
 	return s, nil

@@ -38,6 +38,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -199,7 +200,10 @@ func deploy(t *testing.T, namespace string) models {
 func gatherers(t *testing.T) (*gather.ModelServings, *gather.VLLMServices) {
 	t.Helper()
 	mgr := newManager(t)
-	for _, index := range []func(context.Context, client.FieldIndexer) error{gather.Index, gather.IndexPodGroups, gather.IndexRoutes} {
+	indexPodGroups := func(ctx context.Context, indexer client.FieldIndexer) error {
+		return ownerindex.Add(ctx, indexer, volcano.API.NewGang())
+	}
+	for _, index := range []func(context.Context, client.FieldIndexer) error{gather.Index, indexPodGroups, gather.IndexRoutes} {
 		if err := index(t.Context(), mgr.GetFieldIndexer()); err != nil {
 			t.Fatal(err)
 		}

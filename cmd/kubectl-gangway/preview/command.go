@@ -20,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 )
 
 const long = `Preview what kubectl apply would do to ModelServings and VLLMServices. The plan shows whether the objects are accepted,
@@ -58,11 +59,14 @@ type options struct {
 	fieldManager   string
 	// isKustomized is true if the input comes from a kustomization.
 	isKustomized bool
+	// inventory is the cluster's capacity if the caller has already read it, or else nil.
+	inventory *nodeinventory.Inventory
 }
 
-// NewCommand returns the plan command.
-func NewCommand(o *cli.Options) *cobra.Command {
-	p := &options{Options: o, files: genericclioptions.FileNameFlags{
+// NewCommand returns the plan command. A caller that has already listed the cluster's nodes and Pods passes them as
+// inventory, so that the command does not list them again. Other callers pass nil.
+func NewCommand(o *cli.Options, inventory *nodeinventory.Inventory) *cobra.Command {
+	p := &options{Options: o, inventory: inventory, files: genericclioptions.FileNameFlags{
 		Usage:     "Files, directories, or URLs that contain the objects. Use - for standard input.",
 		Filenames: &[]string{}, Kustomize: ptr.To(""), Recursive: ptr.To(false),
 	}}

@@ -52,7 +52,7 @@ func (o *options) addCapacityReports(ctx context.Context, cluster client.Reader,
 		return nil
 	}
 	namespace := objects[first].Namespace
-	found, err := readInventory(ctx, cluster, namespace)
+	found, err := o.readInventory(ctx, cluster, namespace)
 	switch {
 	case err != nil:
 		return err
@@ -66,7 +66,7 @@ func (o *options) addCapacityReports(ctx context.Context, cluster client.Reader,
 			// Without cluster-wide permissions, an inventory contains the Pods and quotas of only one namespace.
 			if !found.AllPods && objects[i].Namespace != namespace {
 				namespace = objects[i].Namespace
-				if found, err = readInventory(ctx, cluster, namespace); err != nil {
+				if found, err = o.readInventory(ctx, cluster, namespace); err != nil {
 					return err
 				}
 				view = found.WithClaims(claims.templates, claims.claims)
@@ -83,9 +83,9 @@ func (o *options) addCapacityReports(ctx context.Context, cluster client.Reader,
 	return nil
 }
 
-func readInventory(ctx context.Context, cluster client.Reader, namespace string) (nodeinventory.Inventory, error) {
-	if known, isKnown := nodeinventory.FromContext(ctx); isKnown {
-		return known, nil
+func (o *options) readInventory(ctx context.Context, cluster client.Reader, namespace string) (nodeinventory.Inventory, error) {
+	if o.inventory != nil {
+		return *o.inventory, nil
 	}
 	return nodeinventory.Read(ctx, cluster, namespace)
 }

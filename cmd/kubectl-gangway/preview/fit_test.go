@@ -47,7 +47,7 @@ func roomOn(t *testing.T, nodes int, pods []*corev1.Pod, d footprint.Demands) st
 	}
 	cluster.Cluster = capacity.New(list, cluster.Pods)
 	objects := []Object{{demands: d}}
-	if err := (&options{}).addCapacityReports(nodeinventory.NewContext(t.Context(), cluster), nil, inputClaims{}, objects); err != nil {
+	if err := (&options{inventory: &cluster}).addCapacityReports(t.Context(), nil, inputClaims{}, objects); err != nil {
 		t.Fatal(err)
 	}
 	return strings.Join(objects[0].Room, "\n")

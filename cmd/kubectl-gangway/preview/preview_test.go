@@ -18,6 +18,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
+	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -35,12 +36,16 @@ func plan(ctx context.Context, stdin io.Reader, args ...string) result {
 }
 
 func run(ctx context.Context, now clock.PassiveClock, stdin io.Reader, args ...string) result {
+	return runWithInventory(ctx, now, nil, stdin, args...)
+}
+
+func runWithInventory(ctx context.Context, now clock.PassiveClock, inventory *nodeinventory.Inventory, stdin io.Reader, args ...string) result {
 	var stdout, stderr bytes.Buffer
 	o := cli.NewOptions(genericiooptions.IOStreams{In: stdin, Out: &stdout, ErrOut: &stderr})
 	o.Clock = now
 	root := &cobra.Command{Use: "kubectl gangway", SilenceErrors: true, SilenceUsage: true}
 	o.AddFlags(root)
-	root.AddCommand(preview.NewCommand(o))
+	root.AddCommand(preview.NewCommand(o, inventory))
 	code := cli.Execute(ctx, root, append([]string{"plan"}, args...), &stderr)
 	return result{stdout.String(), stderr.String(), code}
 }

@@ -49,13 +49,13 @@ func TestRunningModelsJoinAKueueQueue(t *testing.T) {
 		Allocatable: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")},
 		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 	}}
-	withNode := nodeinventory.NewContext(t.Context(), nodeinventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}})
+	withNode := &nodeinventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}}
 	planJoining := func(model string) preview.Object {
 		namespace := c.namespace(t)
 		c.kubectl(t, namespace, "apply", "--validate=false", "-f", writeFile(t, model))
 		c.waitUntilReady(t, namespace)
 		input := writeFile(t, inKueue(strings.Replace(model, "image: llm", "image: llm2", 1)))
-		got := run(withNode, clock.RealClock{}, nil, "--kubeconfig", c.kubeconfig, "--cache-dir", t.TempDir(), "-n", namespace, "-o", "json", "-f", input)
+		got := runWithInventory(t.Context(), clock.RealClock{}, withNode, nil, "--kubeconfig", c.kubeconfig, "--cache-dir", t.TempDir(), "-n", namespace, "-o", "json", "-f", input)
 		var plan preview.Plan
 		if err := json.Unmarshal([]byte(got.stdout), &plan); err != nil {
 			t.Fatal(err, got)

@@ -24,7 +24,7 @@ func (p *pass) expected(waiting *modelState, victims []*modelState) *capacity.Cl
 func (p *pass) expectedWithStandby(waiting *modelState, victims, keepStandby []*modelState) *capacity.Cluster {
 	cluster := p.cluster.Cluster
 	if waiting.kueue != nil {
-		cluster = capacity.WithShortfalls(cluster, waiting.FirstReplica[0], waiting.kueue.shortfalls, p.cluster.Pods)
+		cluster = cluster.WithShortfalls(waiting.FirstReplica[0], waiting.kueue.shortfalls, p.cluster.Pods)
 	}
 	return cluster.Without(func(pod *corev1.Pod) bool {
 		m := p.owners[pod]

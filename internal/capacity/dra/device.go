@@ -52,9 +52,6 @@ func (d *Device) Type() string { return d.attribute("type") }
 // Product returns the device's product name, such as "NVIDIA L4".
 func (d *Device) Product() string { return d.attribute("productName") }
 
-// Architecture returns the name of the GPU's architecture, such as "Hopper".
-func (d *Device) Architecture() string { return d.attribute("architecture") }
-
 // Profile returns the device's MIG profile, such as "1g.10gb".
 func (d *Device) Profile() string { return d.attribute("profile") }
 

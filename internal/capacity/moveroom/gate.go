@@ -53,13 +53,13 @@ type Gate struct {
 	activeMove *confirmedMove
 }
 
-// Confirm records in the nodes argument which failing replicas have capacity to move, as the package-level Confirm
-// does. However, it postpones the result while the Gate has no usable view of the cluster's capacity. Call Planned with
-// the status that the planner computes from the snapshot, and call Release at the end of the reconcile.
-func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) {
+// Confirm checks which failing replicas have capacity to move, as the package-level Confirm does. However, it postpones
+// the result while the Gate has no usable view of the cluster's capacity. Call Planned with the status that the planner
+// computes from the snapshot, and call Release at the end of the reconcile.
+func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) Results {
 	all := candidates(ms, pods, nodes)
 	if len(all) == 0 {
-		return
+		return nil
 	}
 	isNew := slices.ContainsFunc(all, func(c candidate) bool { return c.record.State == "" })
 	view, wait := g.currentView(ctx, isNew)
@@ -71,10 +71,9 @@ func (g *Gate) Confirm(ctx context.Context, ms *workloadv1alpha1.ModelServing, p
 		wait = movePoll
 	}
 	if wait > 0 {
-		annotate(nodes, all, postponedPrefix, func(candidate) string { return wait.String() })
-		return
+		return postpone(all, wait)
 	}
-	confirm(nodes, fitting)
+	return confirm(fitting)
 }
 
 // currentView returns a recent view of the cluster, or else how long to wait before trying again. It also starts a

@@ -1,8 +1,6 @@
 // Package moveroom tells the planner which failing replicas can be recreated on other nodes without losing their GPUs.
 //
-// The planner does not see the Pods of other workloads, and its input, the snapshot, is a struct in the released API.
-// The result is therefore passed as an annotation on the snapshot's copy of a Node, which is never written to the API
-// server.
+// The planner cannot find that out itself, because it does not see the Pods of other workloads.
 package moveroom
 
 import (
@@ -13,7 +11,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -21,37 +18,46 @@ import (
 	"github.com/gangway-serving/gangway/internal/podmeta"
 )
 
-// These are the prefixes of the Node annotations that carry results to the planner. Each is followed by the name of a
-// Pod.
-const (
-	// annotationPrefix marks a confirmed move. The annotation's value is the node that the Pod's replica can leave.
-	annotationPrefix = "room-to-move.gangway.dev/"
-	// postponedPrefix marks a postponed check. The annotation's value is how long to wait before checking again.
-	postponedPrefix = "move-postponed.gangway.dev/"
-)
+// Results holds the outcome of the capacity check, by the name of a failing replica's Pod. A Pod without an entry
+// cannot move.
+type Results map[string]result
 
-// candidate is a Pod of a failing replica that meets every condition for a move except the capacity check. other is the
-// name of another node that could run the Pod.
+type result struct {
+	// from is the node that the Pod's replica can leave, or "" if the check is postponed.
+	from string
+	// wait is how long a postponed check must wait.
+	wait time.Duration
+}
+
+// IsConfirmed reports whether there is capacity to move a scheduled Pod's replica off that Pod's node.
+func (all Results) IsConfirmed(pod *corev1.Pod) bool {
+	from := all[pod.Name].from
+	return from != "" && from == pod.Spec.NodeName
+}
+
+// Postponed returns how long to wait if the Gate cannot tell yet whether there is capacity to move a Pod's replica.
+// Otherwise, it returns 0.
+func (all Results) Postponed(pod *corev1.Pod) time.Duration { return all[pod.Name].wait }
+
+// candidate is a Pod of a failing replica that meets every condition for a move except the capacity check.
 type candidate struct {
 	record *workloadv1alpha1.FailedStartsStatus
 	pod    *corev1.Pod
-	other  string
 }
 
-// Confirm checks which failing replicas of a model have capacity to move, and records the result as annotations in
-// nodes. It calls read at most once, and only if a replica meets all other conditions for a move. Confirm is meant for
-// callers that do not act on the result. The manager uses a Gate instead.
-func Confirm(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node, read func() (capacity.View, error)) error {
+// Confirm checks which failing replicas of a model have capacity to move. nodes must include another node that could
+// run each replica. Confirm calls read at most once, and only if a replica meets all other conditions for a move. It is
+// meant for callers that do not act on the result. The manager uses a Gate instead.
+func Confirm(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node, read func() (capacity.View, error)) (Results, error) {
 	all := candidates(ms, pods, nodes)
 	if len(all) == 0 {
-		return nil
+		return nil, nil
 	}
 	view, err := read()
 	if err != nil {
-		return fmt.Errorf("find capacity to move Pod %q: %w", all[0].pod.Name, err)
+		return nil, fmt.Errorf("find capacity to move Pod %q: %w", all[0].pod.Name, err)
 	}
-	confirm(nodes, withCapacity(&view, ms, pods, all))
-	return nil
+	return confirm(withCapacity(&view, ms, pods, all)), nil
 }
 
 func candidates(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map[string]*corev1.Node) (all []candidate) {
@@ -61,8 +67,8 @@ func candidates(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, nodes map
 			continue
 		}
 		for _, pod := range podsOf(pods, record.Group, record.RoleID) {
-			if other := capacity.OtherNode(nil, pod, maps.Values(nodes)); other != nil && hasFailedOn(record, pod.Spec.NodeName) {
-				all = append(all, candidate{record, pod, other.Name})
+			if capacity.OtherNode(nil, pod, maps.Values(nodes)) != nil && hasFailedOn(record, pod.Spec.NodeName) {
+				all = append(all, candidate{record, pod})
 			}
 		}
 	}
@@ -73,37 +79,20 @@ func withCapacity(view *capacity.View, ms *workloadv1alpha1.ModelServing, pods [
 	return slices.DeleteFunc(slices.Clone(all), func(c candidate) bool { return !hasCapacity(view, ms, c.record, pods, c.pod.Spec.NodeName) })
 }
 
-func confirm(nodes map[string]*corev1.Node, fitting []candidate) {
-	annotate(nodes, fitting, annotationPrefix, func(c candidate) string { return c.pod.Spec.NodeName })
+func confirm(fitting []candidate) Results {
+	results := Results{}
+	for _, c := range fitting {
+		results[c.pod.Name] = result{from: c.pod.Spec.NodeName}
+	}
+	return results
 }
 
-func annotate(nodes map[string]*corev1.Node, all []candidate, prefix string, value func(candidate) string) {
+func postpone(all []candidate, wait time.Duration) Results {
+	results := Results{}
 	for _, c := range all {
-		node := nodes[c.other].DeepCopy()
-		metav1.SetMetaDataAnnotation(&node.ObjectMeta, prefix+c.pod.Name, value(c))
-		nodes[c.other] = node
+		results[c.pod.Name] = result{wait: wait}
 	}
-}
-
-// Postponed returns how long to wait if the Gate cannot tell yet whether there is capacity to move a Pod's replica.
-// Otherwise, it returns 0.
-func Postponed(pod *corev1.Pod, nodes map[string]*corev1.Node) time.Duration {
-	for _, node := range nodes {
-		if wait, err := time.ParseDuration(node.Annotations[postponedPrefix+pod.Name]); err == nil {
-			return wait
-		}
-	}
-	return 0
-}
-
-// IsConfirmed reports whether Confirm has found capacity to move a scheduled Pod's replica off that Pod's node.
-func IsConfirmed(pod *corev1.Pod, nodes map[string]*corev1.Node) bool {
-	for _, node := range nodes {
-		if node.Annotations[annotationPrefix+pod.Name] == pod.Spec.NodeName {
-			return true
-		}
-	}
-	return false
+	return results
 }
 
 func hasCapacity(view *capacity.View, ms *workloadv1alpha1.ModelServing, record *workloadv1alpha1.FailedStartsStatus, pods []*corev1.Pod, from string) bool {

@@ -32,9 +32,8 @@ type ForAdmission struct {
 	IsMissing bool
 	// LacksQueue and LacksPriorityClass are true if the object that the model's label names does not exist.
 	LacksQueue, LacksPriorityClass bool
-	// Admitted lists admitted Workloads of a running ModelServing, or is nil. It is a pointer so that this type stays
-	// comparable.
-	Admitted *[]Workload
+	// Admitted lists admitted Workloads of a running ModelServing.
+	Admitted []Workload
 }
 
 // MostReplicas returns the largest number of a role's replicas that share one of the Workloads.

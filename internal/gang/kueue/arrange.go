@@ -249,7 +249,7 @@ func (a arranger) keepReservedNodes(replicas []*replica, workloads workloads) {
 		if w.observed == nil {
 			continue
 		}
-		for _, set := range w.observed.Status.details.Admission.PodSetAssignments {
+		for _, set := range w.observed.Status.Admission.PodSetAssignments {
 			isOtherWaiting := len(waiting) > 1 || len(waiting) == 1 && !waiting[shapeOfPodSet(set.Name)]
 			if set.TopologyAssignment != nil && !isOtherWaiting {
 				w.kept = append(w.kept, set.Name)

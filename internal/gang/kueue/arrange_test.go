@@ -76,7 +76,7 @@ func adopted(name string, count int, conditions ...string) *Workload {
 // withNodes returns an admitted main Workload that lacks Pods, and for which topology-aware scheduling has reserved nodes.
 func withNodes(count int) *Workload {
 	w := adopted("m-0", count, conditionAdmitted, conditionLacksPods)
-	w.Status.details.Admission.PodSetAssignments = []PodSetAssignment{{Name: w.Spec.PodSets[0].Name, TopologyAssignment: &struct{}{}}}
+	w.Status.Admission.PodSetAssignments = []PodSetAssignment{{Name: w.Spec.PodSets[0].Name, TopologyAssignment: &struct{}{}}}
 	return w
 }
 

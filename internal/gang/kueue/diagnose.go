@@ -133,7 +133,7 @@ func causes(w *Workload) (all []string) {
 	switch reserved := find(conditionQuotaReserved); {
 	case !w.isActive():
 		all = append(all, "the Workload is deactivated (spec.active is false)")
-	case w.isHeldBack() && w.Status.details.RequeueState.RequeueAt.IsZero():
+	case w.isHeldBack() && w.Status.RequeueState.RequeueAt.IsZero():
 		all = append(all, "the Workload is deactivated, and setting spec.active has not requeued it")
 	case w.has(conditionQuotaReserved) && !w.has(conditionEvicted):
 		for _, check := range w.Status.AdmissionChecks {
@@ -150,7 +150,7 @@ func causes(w *Workload) (all []string) {
 	if timeouts := Timeouts(w); timeouts != "" {
 		all = append(all, timeouts)
 	}
-	if at := w.Status.details.RequeueState.RequeueAt; !at.IsZero() && w.isActive() {
+	if at := w.Status.RequeueState.RequeueAt; !at.IsZero() && w.isActive() {
 		all = append(all, "its backoff ends at "+at.UTC().Format(time.RFC3339))
 	}
 	if len(all) == 0 {

@@ -27,7 +27,7 @@ func TestExplain(t *testing.T) {
 	}
 	deactivate := func(w *Workload) { w.Spec.Active = new(false) }
 	backOff := func(w *Workload) {
-		w.Status.details.RequeueState.RequeueAt = metav1.NewTime(created.Add(2 * time.Minute))
+		w.Status.RequeueState.RequeueAt = metav1.NewTime(created.Add(2 * time.Minute))
 	}
 	timeOut := func(w *Workload) {
 		w.Status.SchedulingStats.Evictions = []Evictions{{Reason: kueuepod.ReasonPodsReadyTimeout, Count: 1}}

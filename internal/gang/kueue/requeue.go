@@ -39,7 +39,7 @@ const (
 func (w *Workload) isHeldBack() bool {
 	requeued := meta.FindStatusCondition(w.Status.Conditions, conditionRequeued)
 	staysDeactivated := requeued != nil && requeued.Status == metav1.ConditionFalse && strings.HasPrefix(requeued.Reason, deactivatedByKueue)
-	return !w.isActive() || staysDeactivated || !w.Status.details.RequeueState.RequeueAt.IsZero()
+	return !w.isActive() || staysDeactivated || !w.Status.RequeueState.RequeueAt.IsZero()
 }
 
 // isHeldBackByTimeout reports whether waitForPodsReady has caused a backoff or a deactivation. It is false if an administrator or an
@@ -55,7 +55,7 @@ func (w *Workload) isHeldBackByTimeout() bool {
 // hasTimeoutsToInherit reports whether the Workload has had a waitForPodsReady timeout, or its timer may be running. A
 // new version of the model would inherit either.
 func (w *Workload) hasTimeoutsToInherit() bool {
-	return w.Status.details.RequeueState.Count > 0 || w.isHeldBackByTimeout() || w.isAdmitted() && !w.has(conditionPodsReady)
+	return w.Status.RequeueState.Count > 0 || w.isHeldBackByTimeout() || w.isAdmitted() && !w.has(conditionPodsReady)
 }
 
 // versionEntry returns one item of the list in annotationVersions.

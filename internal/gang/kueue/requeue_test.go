@@ -35,7 +35,7 @@ func evictedFor(reason, versions string) *Workload {
 }
 
 func inBackoff(w *Workload) *Workload {
-	w.Status.details.RequeueState = RequeueState{Count: 1, RequeueAt: metav1.Unix(60, 0)}
+	w.Status.RequeueState = RequeueState{Count: 1, RequeueAt: metav1.Unix(60, 0)}
 	return w
 }
 
@@ -50,7 +50,7 @@ func TestBackoffBelongsToOneVersion(t *testing.T) {
 	missing := required("a-0").version("v2")
 	gated, running := missing.queued("m-0", 1), missing.running("m-0", 1)
 	requeued := evictedFor(timeout, "a=v1")
-	requeued.Status.details.RequeueState.Count = 1
+	requeued.Status.RequeueState.Count = 1
 	reactivated := evictedFor(reasonBackoffLimit, "a=v1")
 	reactivated.Status.Conditions = append(reactivated.Status.Conditions, metav1.Condition{Type: conditionRequeued, Status: metav1.ConditionFalse, Reason: reasonBackoffLimit})
 	for name, tc := range map[string]struct {

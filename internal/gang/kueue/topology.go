@@ -18,7 +18,7 @@ import (
 
 // ReservesNodes reports whether Kueue has admitted a Workload with topology-aware scheduling.
 func ReservesNodes(w *Workload) bool {
-	return slices.ContainsFunc(w.Status.details.Admission.PodSetAssignments, func(a PodSetAssignment) bool { return a.TopologyAssignment != nil })
+	return slices.ContainsFunc(w.Status.Admission.PodSetAssignments, func(a PodSetAssignment) bool { return a.TopologyAssignment != nil })
 }
 
 // UnusedNodes describes the nodes that a Workload keeps for removed role replicas, or returns "". pods must include all Pods of the

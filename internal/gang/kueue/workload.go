@@ -66,7 +66,7 @@ func (w *Workload) DeepCopy() *Workload {
 	out.Status.Conditions = slices.Clone(w.Status.Conditions)
 	out.Status.AdmissionChecks = slices.Clone(w.Status.AdmissionChecks)
 	out.Status.SchedulingStats.Evictions = slices.Clone(w.Status.SchedulingStats.Evictions)
-	out.Status.details.Admission.PodSetAssignments = slices.Clone(w.Status.details.Admission.PodSetAssignments)
+	out.Status.Admission.PodSetAssignments = slices.Clone(w.Status.Admission.PodSetAssignments)
 	return &out
 }
 

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-func TestStatusDetailsAreEncodedAndCompared(t *testing.T) {
+func TestStatusIsEncodedAndCompared(t *testing.T) {
 	const status = `{"schedulingStats":{"evictions":[{"reason":"Preempted","count":1}]},"requeueState":{"count":2},` +
 		`"admission":{"podSetAssignments":[{"name":"server","topologyAssignment":{}}]}}`
 	var w Workload
@@ -30,7 +30,7 @@ func TestStatusDetailsAreEncodedAndCompared(t *testing.T) {
 	if !equality.Semantic.DeepEqual(w, converted) {
 		t.Errorf("got %+v after a conversion, want %+v", converted, w)
 	}
-	Details(&converted).RequeueState.Count++
+	converted.Status.RequeueState.Count++
 	if !API.Changed(&w, &converted) {
 		t.Error("a longer backoff does not count as a change")
 	}

@@ -2,7 +2,6 @@ package volcano
 
 import (
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -10,8 +9,7 @@ import (
 )
 
 // Volcano creates the PodGroup for a Deployment itself. If the queue blocks that PodGroup, the Pods' conditions do not
-// say so. For a VLLMService, this file therefore appends that cause to Volcano's message in a copy of the Pod. The
-// model's status and kubectl gangway why read the message from that copy.
+// say so. For a VLLMService, the controller therefore finds that cause, and adds it to the planner's snapshot.
 
 func isUnschedulable(c corev1.PodCondition) bool {
 	return c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable
@@ -22,15 +20,8 @@ func IsWaiting(pod *corev1.Pod) bool {
 	return pod.Spec.SchedulerName == API.SchedulerName() && pod.Spec.NodeName == "" && slices.ContainsFunc(pod.Status.Conditions, isUnschedulable)
 }
 
-// ExplainPod returns a copy of a Pod whose Unschedulable message also says which resources its queue lacks, or which
-// gangs have reserved them. IsWaiting must be true for the Pod.
-func (s *Scheduler) ExplainPod(pod *corev1.Pod, pg *PodGroup) *corev1.Pod {
-	return withObstacles(pod, s.Queue.obstacles(pg, []*corev1.Pod{pod}))
-}
-
-func withObstacles(pod *corev1.Pod, obstacles gang.Obstacles) *corev1.Pod {
-	pod = pod.DeepCopy()
-	c := &pod.Status.Conditions[slices.IndexFunc(pod.Status.Conditions, isUnschedulable)]
-	c.Message = strings.Join(append([]string{c.Message}, obstacles.Messages()...), "; ")
-	return pod
+// PodObstacles returns which resources the queue of a waiting Pod lacks, or which gangs have reserved them. pg is the
+// PodGroup that Volcano has created for the Pod.
+func (s *Scheduler) PodObstacles(pod *corev1.Pod, pg *PodGroup) gang.Obstacles {
+	return s.Queue.obstacles(pg, []*corev1.Pod{pod})
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -70,21 +69,20 @@ func (s *Scheduler) RecallBlocker(conditions []metav1.Condition) {
 	}
 }
 
-// RecallPod is the equivalent of ExplainPod for clients. It adds the obstacles that the controller recorded in the
-// model's conditions to a copy of the Pod, and returns the Pod unchanged if there are none.
-func RecallPod(pod *corev1.Pod, conditions []metav1.Condition) *corev1.Pod {
+// RecallPodObstacles is the equivalent of PodObstacles for clients. It returns, by name, the obstacles of a
+// VLLMService's waiting Pods that the controller recorded in the model's conditions.
+func RecallPodObstacles(pods []*corev1.Pod, conditions []metav1.Condition) map[string]gang.Obstacles {
+	var recorded gang.Obstacles
 	for _, c := range conditions {
-		if found := parseObstacles(c.Message); found != nil {
-			return withObstacles(pod, found)
+		if recorded = parseObstacles(c.Message); recorded != nil {
+			break
 		}
 	}
-	return pod
-}
-
-// PodObstacles returns the obstacles that RecallPod or ExplainPod has added to a Pod.
-func PodObstacles(pod *corev1.Pod) gang.Obstacles {
-	if i := slices.IndexFunc(pod.Status.Conditions, isUnschedulable); i >= 0 {
-		return parseObstacles(pod.Status.Conditions[i].Message)
+	byPod := map[string]gang.Obstacles{}
+	for _, pod := range pods {
+		if IsWaiting(pod) {
+			byPod[pod.Name] = recorded
+		}
 	}
-	return nil
+	return byPod
 }

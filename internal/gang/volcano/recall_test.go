@@ -28,6 +28,15 @@ func TestRecallFindsTheStateOfAQueueByReason(t *testing.T) {
 	}
 }
 
+// recallPod returns the obstacles that a client recalls for a Pod that Volcano could not schedule.
+func recallPod(conditions []metav1.Condition) gang.Obstacles {
+	pod := &corev1.Pod{
+		Spec:   corev1.PodSpec{SchedulerName: "volcano"},
+		Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodScheduled, Reason: corev1.PodReasonUnschedulable}}},
+	}
+	return volcano.RecallPodObstacles([]*corev1.Pod{pod}, conditions)[pod.Name]
+}
+
 // The messages are literals, because a change of the constants would break clients that read a stored status.
 func TestStoredObstaclesKeepTheirKinds(t *testing.T) {
 	for message, want := range map[string]gang.ObstacleKind{
@@ -35,8 +44,7 @@ func TestStoredObstaclesKeepTheirKinds(t *testing.T) {
 		`queue "q" is held by a gang; shrink or delete what waits there, or raise the capability`:                  gang.QueueReserved,
 		`queue "q" may be held by a gang; if the nodes have room for this gang, shrink or delete what waits there`: gang.ClusterReserved,
 	} {
-		pod := &corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodScheduled, Reason: corev1.PodReasonUnschedulable}}}}
-		got := volcano.PodObstacles(volcano.RecallPod(pod, []metav1.Condition{{Message: "no nodes; " + message}}))
+		got := recallPod([]metav1.Condition{{Message: "no nodes; " + message}})
 		if !slices.Equal(got, gang.Obstacles{{Kind: want, Message: message}}) {
 			t.Errorf("got %v, want kind %v for %q", got, want, message)
 		}

@@ -92,9 +92,8 @@ func TestWhatHoldsAQueue(t *testing.T) {
 			if _, recalled := user.Diagnose(waitingGang("a", "small", "q", "Pending", 4), nil); !slices.Equal(recalled, classified) {
 				t.Errorf("recalled the obstacles %v, want %v", recalled, classified)
 			}
-			pod := &corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: "not ready"}}}}
-			explained := s.ExplainPod(pod, waitingGang("a", "small", "q", "Pending", 4)).Status.Conditions[0].Message
-			recalled := volcano.RecallPod(pod, []metav1.Condition{{}, {Message: explained}}).Status.Conditions[0].Message
+			explained := s.PodObstacles(&corev1.Pod{}, waitingGang("a", "small", "q", "Pending", 4)).AppendTo("not ready")
+			recalled := recallPod([]metav1.Condition{{}, {Message: explained}}).AppendTo("not ready")
 			if want := strings.TrimSuffix("not ready; "+got, "; "); explained != want || recalled != want {
 				t.Errorf("the Pod of a Deployment gets %q, and %q is recalled; want %q", explained, recalled, want)
 			}

@@ -44,14 +44,14 @@ func exists(ctx context.Context, from client.Reader, kind string, key client.Obj
 const workloadSample = 50
 
 // AdmittedWorkloads returns a sample of a ModelServing's admitted Workloads.
-func AdmittedWorkloads(ctx context.Context, from client.Reader, ms metav1.Object) (*[]kueue.Workload, error) {
+func AdmittedWorkloads(ctx context.Context, from client.Reader, ms metav1.Object) ([]kueue.Workload, error) {
 	var list kueue.WorkloadList
 	ofModel := client.MatchingLabels{podmeta.LabelModelServing: ms.GetName()}
 	if err := from.List(ctx, &list, client.InNamespace(ms.GetNamespace()), ofModel, client.Limit(workloadSample)); err != nil {
 		return nil, fmt.Errorf("list the Workloads of ModelServing %q: %w", ms.GetName(), err)
 	}
 	list.Items = slices.DeleteFunc(list.Items, func(w kueue.Workload) bool { return !kueue.API.State(&w).Running })
-	return &list.Items, nil
+	return list.Items, nil
 }
 
 // ForDeployment reads the Kueue state that the planner needs for a model's Deployment. d can be nil.

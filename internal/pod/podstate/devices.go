@@ -1,11 +1,11 @@
 package podstate
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // ReasonDevicesNotPrepared is the reason of the kubelet's Event when a DRA driver cannot prepare a Pod's devices. The kubelet then
@@ -16,16 +16,25 @@ const ReasonDevicesNotPrepared = "FailedPrepareDynamicResources"
 // Events, because that would add load to every cluster's API server to detect a rare failure.
 const DeviceCheckInterval = 15 * time.Second
 
-// conditionDeviceFailure is a synthetic Pod condition that carries a DeviceFailure to the planners, whose snapshots do
-// not contain Events. It is never stored, because Gangway does not write the status of Pods.
-const conditionDeviceFailure corev1.PodConditionType = "gangway.dev/DeviceFailure"
-
 // DeviceFailure describes the kubelet's failed attempts to prepare the DRA devices of a Pod.
 type DeviceFailure struct {
 	// Message and Time describe the last attempt.
 	Message  string
 	Time     time.Time
 	Attempts int32
+
+	podUID types.UID
+}
+
+// DeviceFailures holds the device failures of the Pods in one namespace, by Pod name.
+type DeviceFailures map[string]*DeviceFailure
+
+// Of returns the failure that keeps a Pod from starting, or nil. It ignores the failure of an earlier Pod with the same name.
+func (all DeviceFailures) Of(pod *corev1.Pod) *DeviceFailure {
+	if failure := all[pod.Name]; failure != nil && failure.podUID == pod.UID && MayAwaitDevices(pod) {
+		return failure
+	}
+	return nil
 }
 
 // UsesClaims reports whether a Pod names a ResourceClaim, or has received one for an extended resource.
@@ -45,36 +54,24 @@ func MayAwaitDevices(pod *corev1.Pod) bool {
 		!slices.ContainsFunc(status.InitContainerStatuses, isRunning) && !slices.ContainsFunc(status.ContainerStatuses, isRunning)
 }
 
-// WithDeviceFailure checks a Pod's Events for a failure to prepare its DRA devices. If there is one, it returns a copy of the Pod from
-// which DeviceFailureOf can read the failure. Otherwise it returns the Pod itself.
-func WithDeviceFailure(pod *corev1.Pod, events []*corev1.Event) *corev1.Pod {
-	if !MayAwaitDevices(pod) {
-		return pod
-	}
-	var failure DeviceFailure
-	// Each distinct message has an Event of its own.
-	for _, e := range slices.Backward(Warnings(pod, events)) {
-		if e.Reason == ReasonDevicesNotPrepared && !e.IsOutdated {
-			failure = DeviceFailure{Message: e.Message, Time: LastSeen(e.Event), Attempts: failure.Attempts + Occurrences(e.Event)}
+// FindDeviceFailures checks the Events of a namespace for failures to prepare the DRA devices of the given Pods.
+func FindDeviceFailures(pods []*corev1.Pod, events []corev1.Event) DeviceFailures {
+	found, byPod := DeviceFailures{}, EventsByPod(events)
+	for _, pod := range pods {
+		if !MayAwaitDevices(pod) {
+			continue
 		}
-	}
-	if failure.Attempts == 0 {
-		return pod
-	}
-	encoded, _ := json.Marshal(failure) // The time was decoded from JSON, so it is valid.
-	marked := *pod
-	marked.Status.Conditions = append(slices.Clip(pod.Status.Conditions), corev1.PodCondition{Type: conditionDeviceFailure, Message: string(encoded)})
-	return &marked
-}
-
-// DeviceFailureOf returns the failure that WithDeviceFailure attached to a Pod, or nil.
-func DeviceFailureOf(pod *corev1.Pod) *DeviceFailure {
-	for i := range pod.Status.Conditions {
-		if c := &pod.Status.Conditions[i]; c.Type == conditionDeviceFailure {
-			if failure := new(DeviceFailure); json.Unmarshal([]byte(c.Message), failure) == nil {
-				return failure
+		failure := DeviceFailure{podUID: pod.UID}
+		// Each distinct message has an Event of its own.
+		for _, e := range slices.Backward(Warnings(pod, byPod[pod.Name])) {
+			if e.Reason == ReasonDevicesNotPrepared && !e.IsOutdated {
+				failure.Message, failure.Time = e.Message, LastSeen(e.Event)
+				failure.Attempts += Occurrences(e.Event)
 			}
 		}
+		if failure.Attempts > 0 {
+			found[pod.Name] = &failure
+		}
 	}
-	return nil
+	return found
 }

@@ -25,7 +25,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/capacity/moveroom"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -131,11 +130,11 @@ func (e *Entry) decide(m *target.Model, isBusy bool) {
 // decideByCapacity is the part of the decide method that handles a replica for which another suitable node exists. The
 // outcome depends on whether the other nodes have capacity for the replica.
 func (e *Entry) decideByCapacity(m *target.Model) {
-	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, moveroom.Postponed(e.Failure.Pod.Pod, m.View.Nodes)
+	lackedCapacity, wait := e.Record.State == workloadv1alpha1.ReasonNoCapacity, m.View.Moves.Postponed(e.Failure.Pod.Pod)
 	e.Record.State = ""
 	switch {
 	case e.awaitsSurgeRemoval(m):
-	case e.losesNodesAnyway(m), moveroom.IsConfirmed(e.Failure.Pod.Pod, m.View.Nodes) && !e.replacement.isInUse:
+	case e.losesNodesAnyway(m), m.View.Moves.IsConfirmed(e.Failure.Pod.Pod) && !e.replacement.isInUse:
 		e.IsDue = e.mayInterrupt(m.Clock.Now)
 	case wait > 0:
 		// Do not request a replacement replica yet, because it could take the capacity that another model is moving to.

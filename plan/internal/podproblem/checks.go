@@ -13,7 +13,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
-	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
@@ -30,7 +29,7 @@ var checks = []func(*state.Pod) *Problem{
 
 // First returns the most specific problem among Pods that should all be Ready, or nil if there is none. It ignores Pods
 // that are being deleted.
-func First(pods ...*corev1.Pod) *Problem {
+func First(blockers state.Blockers, pods ...*corev1.Pod) *Problem {
 	pods = slices.Clone(pods)
 	slices.SortFunc(pods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for _, check := range checks {
@@ -38,9 +37,14 @@ func First(pods ...*corev1.Pod) *Problem {
 			if pod.DeletionTimestamp != nil || state.IsReady(pod) {
 				continue
 			}
-			if found := check(&state.Pod{Pod: pod}); found != nil {
-				return found
+			found := check(blockers.Pod(pod))
+			if found == nil {
+				continue
 			}
+			if obstacles := blockers.Queue[pod.Name]; found.Reason == workloadv1alpha1.ReasonUnschedulable {
+				found.Message, found.Obstacle = obstacles.AppendTo(found.Message), obstacles.MostSpecific()
+			}
+			return found
 		}
 	}
 	return nil
@@ -103,7 +107,7 @@ func ImagePull(p *state.Pod) *Problem {
 
 // ConfigError reports a container that the kubelet cannot create, or whose devices it cannot prepare.
 func ConfigError(p *state.Pod) *Problem {
-	if failure := podstate.DeviceFailureOf(p.Pod); failure != nil {
+	if failure := p.DeviceFailure; failure != nil {
 		return &Problem{Reason: workloadv1alpha1.ReasonContainerConfigError, Message: fmt.Sprintf("Pod %q: %.1000s", p.Name, words.Printable(failure.Message))}
 	}
 	return waitingFor(p, exitedcontainers.ConfigReasons, workloadv1alpha1.ReasonContainerConfigError)

@@ -68,7 +68,7 @@ func deviceFailures(pods []*state.Pod) (failures []EngineFailure) {
 		if !podstate.HasNode(p.Pod) {
 			return nil
 		}
-		if f := podstate.DeviceFailureOf(p.Pod); f != nil && !p.IsTerminating() {
+		if f := p.DeviceFailure; f != nil && !p.IsTerminating() {
 			exit := withDetails(podstate.ReasonDevicesNotPrepared, strings.TrimPrefix(f.Message, "Failed to prepare dynamic resources: "))
 			failures = append(failures, EngineFailure{Pod: p, Began: f.Time, Ended: f.Time, Exit: exit, Attempts: f.Attempts})
 		}

@@ -161,7 +161,7 @@ func (w *world) workloads() (all []kueue.Workload) {
 		}
 		(*sets)[j].Count++
 		if w.settings().Kueue.Topology {
-			kueue.Details(&all[i]).Admission.PodSetAssignments = []kueue.PodSetAssignment{{Name: podSet, TopologyAssignment: &struct{}{}}}
+			all[i].Status.Admission.PodSetAssignments = []kueue.PodSetAssignment{{Name: podSet, TopologyAssignment: &struct{}{}}}
 		}
 	}
 	return all
@@ -214,7 +214,7 @@ func (w *world) addKueue(s *validating.ClusterState, model client.Object) {
 		LacksQueue: !slices.Contains(k.LocalQueues, kueue.QueueOf(model)), LacksPriorityClass: class != "" && !slices.Contains(k.PriorityClasses, class),
 	}
 	if k.Enabled && w.running != nil {
-		s.Kueue.Admitted = new(w.running.workloads())
+		s.Kueue.Admitted = w.running.workloads()
 	}
 	if k.Down {
 		s.PodTemplates = append(s.PodTemplates, validating.PodTemplateResult{

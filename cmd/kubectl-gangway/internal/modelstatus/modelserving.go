@@ -47,7 +47,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	if update != nil && (update.Status == metav1.ConditionTrue || slices.ContainsFunc(x.Groups, isOutdated)) {
 		m.Rollout = update.Message
 	}
-	t := tree{ms: ms, writes: plannedWrites(x.Sequences)}
+	t := tree{ms: ms, writes: plannedWrites(x.Sequences), blockers: s.Blockers}
 	for i := range x.Groups {
 		m.Parts = append(m.Parts, t.group(&x.Groups[i]))
 	}
@@ -66,7 +66,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 func existingObjects(s state.Snapshot) []Part {
 	var parts []Part
 	for _, p := range s.Pods {
-		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision])))
+		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision]), s.Blockers))
 	}
 	for _, pg := range s.Gangs {
 		parts = append(parts, object(action.KindOf(pg), pg, Exists, true))
@@ -93,8 +93,9 @@ func plannedWrites(sequences []action.Sequence) map[string]action.Verb {
 
 // tree builds the tree of Parts for a ModelServing.
 type tree struct {
-	ms     *workloadv1alpha1.ModelServing
-	writes map[string]action.Verb
+	ms       *workloadv1alpha1.ModelServing
+	writes   map[string]action.Verb
+	blockers state.Blockers
 }
 
 // add appends p to parts. If the planner is about to create or delete the object, p is shown as Missing or Deleting. A
@@ -223,7 +224,7 @@ func (t tree) replica(g *plan.GroupState, id string, size int) Part {
 	}
 	for n := 0; n < size || len(pods) > 0; n++ {
 		if len(pods) > 0 && pods[0].Index == n {
-			t.add(&out.Parts, pod(pods[0], names.Revision(t.ms.Name, pods[0].Revision())))
+			t.add(&out.Parts, pod(pods[0], names.Revision(t.ms.Name, pods[0].Revision()), t.blockers))
 			pods = pods[1:]
 		} else if n < size {
 			out.Parts = append(out.Parts, Part{Kind: "Pod", Name: names.Pod(g.Name, id, n), State: Missing})
@@ -244,7 +245,7 @@ func (t tree) replica(g *plan.GroupState, id string, size int) Part {
 
 // pod returns the Part for a Pod. The state of a failing Pod is the reason that the model's conditions would report for
 // it.
-func pod(p *state.Pod, revision string) Part {
+func pod(p *state.Pod, revision string, blockers state.Blockers) Part {
 	out := object("Pod", p.Pod, Ready, p.Ready)
 	out.Node, out.Revision = p.Spec.NodeName, revision
 	for _, containers := range [...][]corev1.ContainerStatus{p.Status.InitContainerStatuses, p.Status.ContainerStatuses} {
@@ -252,7 +253,7 @@ func pod(p *state.Pod, revision string) Part {
 			out.Restarts += containers[i].RestartCount
 		}
 	}
-	reason, _, _ := status.DiagnosePods([]*corev1.Pod{p.Pod})
+	reason, _, _ := status.DiagnosePods(blockers, p.Pod)
 	switch {
 	case p.IsTerminating():
 		out.State, out.Healthy = Terminating, false

@@ -32,7 +32,7 @@ func OfVLLMService(s vllm.Snapshot, o explain.Observed) Model {
 	}
 	var pods []Part
 	for _, found := range s.Pods {
-		pods = append(pods, pod(&state.Pod{Pod: found, Ready: state.IsReady(found)}, ""))
+		pods = append(pods, pod(&state.Pod{Pod: found, Ready: state.IsReady(found)}, "", s.Blockers))
 	}
 	slices.SortFunc(pods, func(a, b Part) int { return cmp.Compare(a.Name, b.Name) })
 

@@ -69,7 +69,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	// The template is created before the plan is printed, so that admission can check the model against it.
 	err = r.withTemplate(ctx, d, needsTemplate, func() error {
 		if len(changes) > 0 {
-			if err := r.printPlan(nodeinventory.NewContext(ctx, d.inventory), before, after); err != nil {
+			if err := r.printPlan(ctx, before, after, &d.inventory); err != nil {
 				return err
 			}
 		}
@@ -208,7 +208,7 @@ func describe(changes []fields.Change) string {
 }
 
 // printPlan prints the effects of changing the model from before to after, by running kubectl gangway plan.
-func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.ModelServing) error {
+func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.ModelServing, inventory *nodeinventory.Inventory) error {
 	metadata := map[string]any{"namespace": after.Namespace, "name": after.Name, "labels": withRemovals(labelsOf(after), labelsOf(before))}
 	if sizedFor := after.Annotations[manifest.AnnotationSizedFor]; sizedFor != "" {
 		metadata["annotations"] = map[string]any{manifest.AnnotationSizedFor: sizedFor}
@@ -222,7 +222,7 @@ func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.
 	}
 	options := *r.Options
 	options.In = bytes.NewReader(input)
-	err = runCommand(ctx, preview.NewCommand(&options), "--filename=-")
+	err = runCommand(ctx, preview.NewCommand(&options, inventory), "--filename=-")
 	if _, isChange := errors.AsType[cli.ExitCode](err); isChange {
 		return nil
 	}
