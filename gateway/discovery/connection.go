@@ -57,7 +57,7 @@ func (s deltaStream) receive() (*request, error) {
 		node: r.GetNode().GetId(), typeURL: r.GetTypeUrl(), nonce: r.GetResponseNonce(), failure: failure(r),
 		features: append(agentFeatures(r.GetNode()), r.GetNode().GetClientFeatures()...),
 		names:    r.GetResourceNamesSubscribe(), unsubscribe: r.GetResourceNamesUnsubscribe(), versions: r.GetInitialResourceVersions(),
-		hasResources: len(r.GetInitialResourceVersions()) > 0,
+		hasResources: len(r.GetInitialResourceVersions()) > 0, isOutdated: isOutdated(r.GetNode()),
 	}, nil
 }
 

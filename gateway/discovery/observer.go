@@ -20,6 +20,8 @@ type Report struct {
 	// Version is the version of the last snapshot that the proxy Pod has accepted in full. It is empty if the Pod has
 	// not accepted a whole snapshot on this connection.
 	Version string `json:"version,omitempty"`
+	// IsOutdated is true if the proxy Pod runs an unsupported release, and therefore gets an empty configuration.
+	IsOutdated bool `json:"outdated,omitempty"`
 	// Errors maps a resource type, such as Listener, to the proxy Pod's own explanation of why resources of that type
 	// were rejected or do not work.
 	Errors map[string]string `json:"errors,omitempty"`
@@ -50,7 +52,7 @@ func (s *proxyStream) observe(change func()) {
 	if s.Observer == nil || s.nodes[s.node] != s {
 		return
 	}
-	r := Report{Node: s.node, Version: s.acceptedVersion, Errors: maps.Clone(s.rejections), Load: s.load}
+	r := Report{Node: s.node, Version: s.acceptedVersion, IsOutdated: s.isOutdated, Errors: maps.Clone(s.rejections), Load: s.load}
 	if s.statusReport != nil {
 		r.Healthy, r.Demand = &s.statusReport.Healthy, s.statusReport.Demand
 		var listeners []string

@@ -64,7 +64,7 @@ func all(p player) player {
 // typeOf returns the type URL of a summary.
 func typeOf(summary string) string {
 	name, _, _ := strings.Cut(summary, " ")
-	return map[string]string{"Cluster": clusters, "ClusterLoadAssignment": endpoints, "Listener": listeners, "RouteConfiguration": routes, "VirtualHost": resource.VirtualHostType}[name]
+	return map[string]string{"Cluster": clusters, "ClusterLoadAssignment": endpoints, "Listener": listeners, "RouteConfiguration": routes, "VirtualHost": resource.VirtualHostType, "Secret": resource.SecretType}[name]
 }
 
 func expect(t *testing.T, what string, got []string, want ...string) {

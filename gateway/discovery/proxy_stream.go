@@ -8,6 +8,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/xds/report"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -25,6 +26,8 @@ type proxyStream struct {
 	bootstrapOnly bool
 	// features are the xDS client features that the proxy Pod has announced.
 	features []string
+	// isOutdated is true if the proxy Pod runs an unsupported release.
+	isOutdated bool
 	// newest is the version of the newest snapshot. published is when that snapshot was published, and is reset once
 	// the proxy Pod has acknowledged or rejected all of it.
 	newest    string
@@ -51,7 +54,7 @@ func (s *proxyStream) run(ctx context.Context, requests <-chan *request) error {
 	if err != nil {
 		return err
 	}
-	s.node, s.gateway, s.features = first.node, gateway.String(), first.features
+	s.node, s.gateway, s.features, s.isOutdated = first.node, gateway.String(), first.features, first.isOutdated
 	fresh := s.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// This control plane replica is stale. It still sends its configuration, because all replicas may be stale, and
@@ -82,8 +85,14 @@ func (s *proxyStream) follow(ctx context.Context, gateway types.NamespacedName, 
 		return err
 	}
 
-	subscription := s.store.Subscribe(gateway)
-	defer subscription.Close()
+	var updates <-chan store.Update
+	if s.isOutdated {
+		s.session.publish(emptySets())
+	} else {
+		subscription := s.store.Subscribe(gateway)
+		defer subscription.Close()
+		updates = subscription.Updates()
+	}
 	for {
 		for r := s.session.next(time.Now()); r != nil; r = s.session.next(time.Now()) {
 			if err := s.respond(ctx, r); err != nil {
@@ -108,7 +117,7 @@ func (s *proxyStream) follow(ctx context.Context, gateway types.NamespacedName, 
 			if err := s.handle(r); err != nil {
 				return err
 			}
-		case u := <-subscription.Updates():
+		case u := <-updates:
 			sets, err := u.For(s.features)
 			if err != nil {
 				return err

@@ -51,6 +51,8 @@ type request struct {
 	versions map[string]string
 	// hasResources is true, in the first request for a type, if the proxy Pod already has resources of that type.
 	hasResources bool
+	// isOutdated is true, in the first request for a type, if the proxy Pod runs an unsupported release.
+	isOutdated bool
 }
 
 // response is an xDS response for one resource type, in either protocol variant.
@@ -139,7 +141,9 @@ func (s *session) handle(r *request) *response {
 		} else {
 			w.sub = stream.NewSotwSubscription(r.names, true)
 		}
-		w.empty = w.sub.IsWildcard()
+		// A new proxy Pod becomes Ready once it has had a response for every type. An outdated Pod must not, because
+		// its Deployment would then replace the Pods that serve.
+		w.empty = w.sub.IsWildcard() && !(r.isOutdated && r.typeURL == resource.ListenerType)
 		s.watches[r.typeURL] = w
 		s.expect(w, r.names, false)
 		s.compare(r.typeURL, w)

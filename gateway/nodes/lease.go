@@ -70,7 +70,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		// An invalid annotation is replaced.
 		_ = json.Unmarshal([]byte(text), &last)
 	}
-	if r.Version == "" {
+	if r.Version == "" && !r.IsOutdated {
 		// The proxy Pod still has the configuration version from its previous connection.
 		r.Version = last.Version
 	}

@@ -82,8 +82,8 @@ func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]met
 	current := w.history.current(name)
 	var behind []outdatedDataPlane
 	for _, p := range planes {
-		// Only Ready Pods get requests.
-		if p.IsReady() && current != "" && p.Version != current {
+		// Only Ready Pods get requests. The Programmed condition reports the Pods of unsupported releases.
+		if p.IsReady() && !p.IsOutdated && current != "" && p.Version != current {
 			behind = append(behind, outdatedDataPlane{path.Base(p.Name), p.Version})
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -78,6 +79,9 @@ func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 		}
 	}
 	for _, n := range d.nodes {
+		if n.IsOutdated {
+			return condition(metav1.ConditionFalse, conditions.ReasonOutdatedProxy, "Proxy Pod %s %s", n.Node, conditions.OutdatedProxyNote)
+		}
 		for _, t := range slices.Sorted(maps.Keys(n.Errors)) {
 			return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonInvalid, "Proxy Pod %s reports an error for %s: %s", n.Node, t, n.Errors[t])
 		}

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/gateway-api/pkg/features"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/discovery"
 	gatewayfeatures "github.com/gangway-serving/gangway/gateway/features"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -110,6 +111,11 @@ func TestGatewayStatus(t *testing.T) {
 	report(first, "port 8080 is in use")
 	expect("Programmed", "False Invalid: Proxy Pod "+b.ns+"/llm/pod-0 reports an error for Listener: port 8080 is in use")
 	b.expect(g, listener, "Programmed", "False Invalid")
+	report(second, "")
+	expect("Programmed", "True Programmed")
+
+	b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", IsOutdated: true})
+	expect("Programmed", "False OutdatedProxy: Proxy Pod "+b.ns+"/llm/pod-0 is older than Gangway 0.9.0 and would ignore access rules, so it gets no routes. If the image parameter")
 	report(second, "")
 	expect("Programmed", "True Programmed")
 

@@ -16,8 +16,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-// VirtualHostsFeature is the xDS client feature of proxies that request VirtualHosts as separate resources (VHDS).
-const VirtualHostsFeature = "dev.gangway.virtual-hosts"
+const (
+	// ProxyUserAgent is the user agent name in the xDS node of gangway-proxy.
+	ProxyUserAgent = "gangway-proxy"
+	// BaselineFeature is an xDS client feature that gangway-proxy announces since the oldest supported release, which
+	// conditions.OutdatedProxyNote names.
+	BaselineFeature = "gangway.dev/max-output-tokens"
+	// VirtualHostsFeature is the xDS client feature of proxies that request VirtualHosts as separate resources (VHDS).
+	VirtualHostsFeature = "dev.gangway.virtual-hosts"
+)
 
 // Resources are the xDS resources for one Gateway's proxy Pods. They must not be modified.
 type Resources struct {

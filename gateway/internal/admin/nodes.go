@@ -18,6 +18,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -93,6 +94,8 @@ func (g *gateway) node(pod *corev1.Pod, lease *coordinationv1.Lease) adminapi.No
 	switch {
 	case n.Replica == "":
 		n.Problems = append(n.Problems, "it is not connected: "+whyDisconnected(pod))
+	case report.IsOutdated:
+		n.State, n.Problems = adminapi.Failing, []string{"it " + conditions.OutdatedProxyNote}
 	case len(n.Problems) > 0:
 		n.State = adminapi.Failing
 	case !ptr.Deref(report.Healthy, true):

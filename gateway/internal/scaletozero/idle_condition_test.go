@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -28,5 +30,15 @@ func TestIdleCondition(t *testing.T) {
 				t.Errorf("%s, asleep %t: got %s (%s), want %s", name, asleep, c.Reason, c.Message, want)
 			}
 		}
+	}
+}
+
+func TestAnOutdatedProxyPodDoesNotScaleUpAModel(t *testing.T) {
+	reports := reportsOn("model", []fleet.Plane{{Replica: "a", Report: &discovery.Report{Healthy: new(true), IsOutdated: true}}})
+	if c := idleCondition(reports, true, time.Minute); c.Reason != reasonIdle {
+		t.Errorf("a model at zero gets the condition %+v", c)
+	}
+	if use := combineReports(reports, time.Minute).Use; use.NeedsServer() {
+		t.Errorf("a model with yieldSeconds is %s", use)
 	}
 }

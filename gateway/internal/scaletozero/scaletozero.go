@@ -159,7 +159,9 @@ func soonest(waits ...time.Duration) (shortest time.Duration) {
 func reportsOn(model string, proxies []fleet.Plane) []ProxyReport {
 	all := make([]ProxyReport, len(proxies))
 	for i, p := range proxies {
-		all[i] = ProxyReport{Name: p.Name, State: p.Demand[model], Use: p.Demand[demand.UseKey(model)], Configured: ptr.Deref(p.Healthy, false)}
+		// An outdated Pod has no routes. If it counted as configured, its silence would scale up every model.
+		isConfigured := ptr.Deref(p.Healthy, false) && !p.IsOutdated
+		all[i] = ProxyReport{Name: p.Name, State: p.Demand[model], Use: p.Demand[demand.UseKey(model)], Configured: isConfigured}
 		if !p.MayBeStale {
 			all[i].Replica = p.Replica
 		}

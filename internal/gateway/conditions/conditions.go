@@ -18,6 +18,11 @@ const (
 	DataPlanesBehind = "gangway.dev/DataPlanesBehind"
 	// ReasonOutdatedConfiguration is the reason for the DataPlanesBehind condition.
 	ReasonOutdatedConfiguration = "OutdatedConfiguration"
+	// ReasonOutdatedProxy is the reason why a Gateway is not Programmed while a proxy Pod runs an unsupported release.
+	ReasonOutdatedProxy = "OutdatedProxy"
+	// OutdatedProxyNote follows the name of such a Pod in a message.
+	OutdatedProxyNote = "is older than Gangway 0.9.0 and would ignore access rules, so it gets no routes. If the image parameter " +
+		"of the Gateway or its GatewayClass pins that release, update or remove the parameter. Otherwise, wait for the Pod to be replaced"
 	// Shadowed is True on a gatewayRef's HTTPRoute if another route or listener receives requests for its model. It is
 	// also True on a user's HTTPRoute if a model's route receives its requests. The condition is absent otherwise.
 	Shadowed = "gangway.dev/Shadowed"
@@ -45,9 +50,6 @@ const (
 	// ModelParametersIgnored is the model's copy of its route's ParametersIgnored condition. The manager maintains it, and
 	// also sets it if the Gateway belongs to another implementation.
 	ModelParametersIgnored = "RequestParametersIgnored"
-	// ReasonOutdatedProxy is the reason for ParametersIgnored if a proxy Pod runs an earlier release. In all other cases,
-	// the reason is ReasonUnsupportedField.
-	ReasonOutdatedProxy = "OutdatedProxy"
 	// Closed is True on a gatewayRef's HTTPRoute while its requests fail because a policy cannot be enforced. The
 	// condition is absent otherwise.
 	Closed = "gangway.dev/Closed"
