@@ -23,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/foreignmutations"
 	"github.com/gangway-serving/gangway/internal/managermemory"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -187,7 +188,7 @@ func (r *ModelServingReconciler) compute(ctx context.Context, s state.Snapshot, 
 		return list.Items
 	}
 	spec := &s.ModelServing.Spec
-	if pods := names.TotalPods(spec, ptr.Deref(spec.Replicas, 1)); pods <= names.MaxPods {
+	if pods := modelinfo.TotalPods(spec, ptr.Deref(spec.Replicas, 1)); pods <= names.MaxPods {
 		if err := r.memory.CheckStored(s.ModelServing, pods, int64(len(s.Pods)+len(s.Orphans)), all); err != nil {
 			st, events := planstatus.InvalidSpec(s.ModelServing, "spec.replicas: "+err.Error(), now)
 			return plan.Plan{Status: st, Events: events, RequeueAfter: memoryRetry}

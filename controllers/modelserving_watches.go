@@ -76,7 +76,6 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 			Client:   mutationAwareClient{mgr.GetClient(), policies},
 			Live:     mgr.GetAPIReader(),
 			Recorder: mgr.GetEventRecorder(recorderName),
-			Parallel: opts.ParallelWrites,
 		},
 		clock:             opts.Clock,
 		failures:          opts.backoff(),

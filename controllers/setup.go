@@ -26,8 +26,6 @@ type Options struct {
 	Clock clock.PassiveClock
 	// MaxConcurrentReconciles is the number of objects of a kind that are reconciled in parallel. Default 4.
 	MaxConcurrentReconciles int
-	// ParallelWrites is the maximum number of parallel writes while reconciling one model. Default: 32.
-	ParallelWrites int
 	// MaxBackoff is the longest delay before a failed reconcile is retried. Default: 1 minute.
 	MaxBackoff time.Duration
 	// Namespaces are the namespaces that the manager's cache watches. An empty list means all namespaces.

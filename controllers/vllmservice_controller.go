@@ -144,7 +144,7 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 		},
 		writer: &apply.Writer{
 			Client: mutationAwareClient{mgr.GetClient(), policies}, Live: mgr.GetAPIReader(),
-			Recorder: mgr.GetEventRecorder(recorderName), Parallel: opts.ParallelWrites,
+			Recorder: mgr.GetEventRecorder(recorderName),
 		},
 		clock:    opts.Clock,
 		failures: opts.backoff(),

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -128,7 +129,7 @@ func (sim *simulation) createRevision(wanted *appsv1.ControllerRevision, owner t
 			sim.createObject(rev)
 			return success
 		case !controlledBy(current, owner):
-			rev.Name = names.AlternativeRevision(wanted.Name, n)
+			rev.Name = podmeta.AlternativeRevision(wanted.Name, n)
 			continue
 		case current.DeletionTimestamp != nil:
 			return response{action.Transient, fmt.Sprintf("ControllerRevision %q is still terminating", current.Name)}

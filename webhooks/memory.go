@@ -10,6 +10,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/managermemory"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -19,12 +20,12 @@ import (
 // Pods and needs at most 1.5 times as much memory as before. old is nil on creation.
 func (c *clusterReader) checkMemory(ctx context.Context, ms, old *workloadv1alpha1.ModelServing) field.ErrorList {
 	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(c.memoryLimit)
-	pods := names.TotalPods(&ms.Spec, replicas)
+	pods := modelinfo.TotalPods(&ms.Spec, replicas)
 	if errs := validating.Memory(ms, old, c.memoryLimit); len(errs) > 0 || limit == 0 || pods > names.MaxPods {
 		return errs
 	}
 	if old != nil {
-		had := min(names.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)), names.MaxPods)
+		had := min(modelinfo.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)), names.MaxPods)
 		if pods <= had && managermemory.Need(&ms.Spec, pods) <= managermemory.Need(&old.Spec, had)*3/2 {
 			return nil
 		}

@@ -57,9 +57,6 @@ type Work struct {
 	Consume bool
 }
 
-// Empty reports whether there is nothing to write.
-func (w Work) Empty() bool { return len(w.Before) == 0 && len(w.Sequences) == 0 && len(w.After) == 0 }
-
 // Result is the outcome of Writer.Do. Both lists are in the same order as the actions in the Work.
 type Result struct {
 	// Written lists the successful writes, which the cache must eventually show.

@@ -9,8 +9,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/foreignmutations"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
@@ -32,7 +32,7 @@ func (r *run) createRevision(ctx context.Context, a action.Action) (metav1.Objec
 		if failure == nil || !failure.otherOwner || n == maxRevisionNames {
 			return written, wrote, failure
 		}
-		rev.Name = names.AlternativeRevision(name, n)
+		rev.Name = podmeta.AlternativeRevision(name, n)
 		a.Object = rev
 	}
 }

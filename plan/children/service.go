@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -70,7 +71,7 @@ func EntryService(ms *workloadv1alpha1.ModelServing, role string, group, replica
 			Name:            names.EntryService(groupName, roleID),
 			Namespace:       ms.Namespace,
 			Labels:          labels,
-			OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
+			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
 		},
 		Spec: corev1.ServiceSpec{
 			Type:                     corev1.ServiceTypeClusterIP,

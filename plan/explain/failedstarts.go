@@ -13,6 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/badnodemoves"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -51,7 +52,7 @@ func (x *explanation) nodesOfDeployment(pods, all []*corev1.Pod) []Finding {
 func anyHasServed(pods []*corev1.Pod, like *corev1.Pod, labels ...string) bool {
 	return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		differs := func(label string) bool { return pod.Labels[label] != like.Labels[label] }
-		return !slices.ContainsFunc(labels, differs) && (&state.Pod{Pod: pod, Ready: state.IsReady(pod)}).HasBeenReady()
+		return !slices.ContainsFunc(labels, differs) && (&state.Pod{Pod: pod, Ready: podstate.IsReady(pod)}).HasBeenReady()
 	})
 }
 

@@ -14,7 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // knownFailure is a node or network problem that Gangway recognizes by the error messages of other programs.
@@ -135,7 +134,7 @@ func (x *explanation) addKnownFailures(findings []Finding, pods []*corev1.Pod) {
 	type subject struct{ kind, name string }
 	unready := map[subject][]*corev1.Pod{}
 	for _, pod := range sorted(pods) {
-		if !state.IsReady(pod) {
+		if !podstate.IsReady(pod) {
 			for _, s := range []subject{{"Pod", pod.Name}, {"ServingGroup", pod.Labels[names.LabelGroup]}} {
 				unready[s] = append(unready[s], pod)
 			}

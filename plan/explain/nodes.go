@@ -189,7 +189,7 @@ func (x *explanation) waitFor(reason string, pods ...*corev1.Pod) []Step {
 	}
 	waitsFor := problems[reason].waitsFor
 	if reason == workloadv1alpha1.ReasonPodsNotReady {
-		waitsFor = nextStartupStep(slices.DeleteFunc(slices.Clone(pods), state.IsReady))
+		waitsFor = nextStartupStep(slices.DeleteFunc(slices.Clone(pods), podstate.IsReady))
 	}
 	if waitsFor == "" {
 		return nil

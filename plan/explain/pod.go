@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -197,7 +198,7 @@ func (x *explanation) existingPod(p position, pod *state.Pod) Answer {
 		}
 		f.Next = append(x.writesTo(p), x.steps(g, waitsFor(g, p))...)
 		a.Summary = fmt.Sprintf("Pod %q is terminating", p.pod)
-	case pod.Updating && state.IsReady(pod.Pod):
+	case pod.Updating && podstate.IsReady(pod.Pod):
 		f.State = "being updated in place"
 		f.Why = []string{"its role replica receives no requests until all of its Pods are Ready with the new images"}
 		f.Next = append(x.writesTo(p), x.steps(g, waitsFor(g, p))...)

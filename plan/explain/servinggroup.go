@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -172,7 +173,7 @@ func (x *explanation) problem(g *plan.GroupState) string {
 	for _, r := range g.Replicas {
 		for _, p := range r.Pods {
 			switch {
-			case state.IsReady(p.Pod) || p.IsTerminating():
+			case podstate.IsReady(p.Pod) || p.IsTerminating():
 			case first == nil:
 				first = p.Pod
 			default:

@@ -16,7 +16,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -59,7 +58,7 @@ func isSurge(s vllm.Snapshot, pod *corev1.Pod) bool {
 	const hash = appsv1.DefaultDeploymentUniqueLabelKey
 	placed := placedPods(s)
 	return len(placed) >= int(ptr.Deref(d.Spec.Replicas, 1)) && slices.ContainsFunc(placed, func(old *corev1.Pod) bool {
-		return old.Labels[hash] != pod.Labels[hash] && kueue.QueueOf(old) == kueue.QueueOf(pod) && state.IsReady(old)
+		return old.Labels[hash] != pod.Labels[hash] && kueue.QueueOf(old) == kueue.QueueOf(pod) && podstate.IsReady(old)
 	})
 }
 
@@ -82,7 +81,7 @@ func queueOfVLLMService(s vllm.Snapshot, c *metav1.Condition) []Finding {
 // the Pod that is loading now will probably be evicted too. Only an Event shows the eviction, since the Workload of a
 // single Pod is deleted with that Pod.
 func (x *explanation) pastTimeout(s vllm.Snapshot) []Finding {
-	isLoading := func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) && !state.IsReady(pod) }
+	isLoading := func(pod *corev1.Pod) bool { return kueuepod.IsManaged(pod) && !podstate.IsReady(pod) }
 	if !slices.ContainsFunc(activePods(s), isLoading) {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -31,7 +32,7 @@ func templateOf(p *corev1.Pod) template {
 func findFailures(pods []*corev1.Pod, blockers state.Blockers) failures {
 	f := failures{images: map[string]corev1.ContainerState{}, templates: map[template]*corev1.Pod{}}
 	for _, p := range pods {
-		if p.DeletionTimestamp != nil || state.IsReady(p) {
+		if p.DeletionTimestamp != nil || podstate.IsReady(p) {
 			continue
 		}
 		switch reason, _, _ := status.DiagnosePods(blockers, p); reason {
@@ -49,7 +50,7 @@ func findFailures(pods []*corev1.Pod, blockers state.Blockers) failures {
 		return f
 	}
 	for _, p := range pods {
-		if state.IsReady(p) {
+		if podstate.IsReady(p) {
 			delete(f.templates, templateOf(p))
 		}
 		eachContainer(p, func(image string, c *corev1.ContainerStatus) {

@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/pod/nodestate"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -36,7 +37,7 @@ func newKubelet(c *cluster) kubelet {
 	deadline := time.Duration(ptr.Deref(c.modelServing.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second
 	for _, pod := range c.pods.list {
 		k.initial[pod.Name] = pod
-		p := state.Pod{Pod: pod, Ready: state.IsReady(pod)}
+		p := state.Pod{Pod: pod, Ready: podstate.IsReady(pod)}
 		if pod.DeletionTimestamp != nil {
 			if _, stuck := recovery.Stuck(pod, c.observed.Nodes); !stuck && c.now.Before(pod.DeletionTimestamp.Add(facts.StopTime)) {
 				k.terminating = append(k.terminating, pod.Name)

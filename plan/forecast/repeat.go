@@ -8,8 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // A rollout that replaces a thousand ServingGroups or role replicas one at a time needs thousands of plans, and the
@@ -114,7 +114,7 @@ func (s *simulation) repeatablePeriods(p pattern) int {
 func stateOf(u unit, pods []*corev1.Pod) string {
 	lines := make([]string, len(pods))
 	for i, p := range pods {
-		if !state.IsReady(p) || p.DeletionTimestamp != nil {
+		if !podstate.IsReady(p) || p.DeletionTimestamp != nil {
 			return ""
 		}
 		lines[i] = strings.Join([]string{strings.TrimPrefix(p.Name, u.name()), p.Labels[names.LabelRevision], p.Labels[names.LabelRoleTemplateHash]}, " ")

@@ -21,8 +21,6 @@ const (
 	LabelRoleTemplateHash = podmeta.LabelRoleTemplateHash
 	// LabelEntry is "true" on entry Pods and absent on workers.
 	LabelEntry = labelPrefix + "entry"
-	// LabelModelInfer holds the name of the ServingGroup on PodGroups. Volcano's dashboards select by it.
-	LabelModelInfer = podmeta.LabelModelInfer
 
 	// LabelVLLMService holds the name of the VLLMService on its Pods.
 	LabelVLLMService = podmeta.LabelVLLMService

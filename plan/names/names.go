@@ -40,12 +40,6 @@ func Revision(modelServing, hash string) string {
 	return modelServing + "-" + hash
 }
 
-// AlternativeRevision returns the n-th name to try if another owner's object already has a ControllerRevision's name.
-// The alternative name contains the same hash.
-func AlternativeRevision(name string, n int) string {
-	return podmeta.AlternativeRevision(name, n)
-}
-
 // RevisionHash returns the hash in the name of a ControllerRevision.
 func RevisionHash(modelServing, revision string) string {
 	hash, _, _ := strings.Cut(strings.TrimPrefix(revision, modelServing+"-"), "-")

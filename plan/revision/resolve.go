@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -94,7 +95,7 @@ func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:       ms.Namespace,
 			Annotations:     map[string]string{annotationRoleReplicas: string(replicas), annotationInherited: nothingInherited},
-			OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
+			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
 		},
 		Data: runtime.RawExtension{Raw: stored},
 	}

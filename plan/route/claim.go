@@ -22,7 +22,7 @@ func (in Input) Claim() Claim {
 	previous.Routed, previous.RoutedWeights = routedNames(in), routedWeights(in)
 	return Claim{
 		Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels,
-		Offer: in.offer(), previous: &previous, hasServerReport: hasServerReport(in),
+		Offer: in.offer(), previous: previous, hasServerReport: hasServerReport(in),
 	}
 }
 
@@ -80,7 +80,7 @@ func HostOwner(claims []Claim) Claim {
 	)
 	precedence := func(c Claim) int {
 		switch {
-		case c.previous == nil || !c.previous.Record.Admitted:
+		case !c.previous.Record.Admitted:
 			return notAdmitted
 		case len(c.previous.Record.AdmittedBy) > 0:
 			return guest
@@ -112,22 +112,16 @@ func allocateHost(in Input, listener *gatewayv1.Listener) (got hostownership.All
 		}
 	}
 	slices.SortStableFunc(claims, compareAge)
-	// A Claim that was not built by Input.Claim does not say which names it already holds. If there is such a Claim,
-	// only the order of the claims decides.
-	hasPreviousStates := !slices.ContainsFunc(claims, func(c Claim) bool { return c.previous == nil })
 	canShare := !ignoresWeights(in)
 	all := make([]hostownership.HostClaim, len(claims))
 	for i := range claims {
 		c := &claims[i]
 		all[i] = hostownership.HostClaim{
 			UID: c.Owner.UID, Namespace: c.Owner.Namespace, Host: strings.ToLower(hostpattern.Narrower(c.Ref.Host, cmp.Or(listenerHostname(listener), c.Ref.Host))),
-			Wants: c.wants(), Allows: c.Allows,
+			Wants: c.wants(), Allows: c.Allows, PreviousState: c.previous,
 		}
 		if canShare {
 			all[i].Offer = c.Offer
-		}
-		if hasPreviousStates {
-			all[i].PreviousState = *c.previous
 		}
 	}
 	got = hostownership.Allocate(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
@@ -142,9 +136,9 @@ func allocateHost(in Input, listener *gatewayv1.Listener) (got hostownership.All
 func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
 	host := c.Ref.Host
 	c.Ref.Host = ref.Host
-	isAttached := host != "" && HostsIntersect(listenerHostname(listener), host) &&
+	isAttached := host != "" && hostpattern.Overlap(listenerHostname(listener), host) &&
 		NamespaceNotAllowed(listener, ref.Namespace, c.Owner.Namespace, c.NamespaceLabels) == ""
-	return c.Ref == ref && isAttached && HostsIntersect(host, ref.Host)
+	return c.Ref == ref && isAttached && hostpattern.Overlap(host, ref.Host)
 }
 
 // keptRecord returns the value of status.host to use when the model names on the host cannot be allocated, for example

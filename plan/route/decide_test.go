@@ -300,41 +300,41 @@ func TestDecide(t *testing.T) {
 			},
 		},
 
-		"an older object uses the host: the HTTPRoute is deleted": {in: readyInput(claims(claimBy("older", yesterday))), want: hostConflict},
+		"an older object uses the host: the HTTPRoute is deleted": {in: readyInput(claims(holdingClaimBy("older", yesterday))), want: hostConflict},
 		"several older objects use the host: the oldest is reported": {
-			in:   readyInput(claims(claimBy("middle", metav1.NewTime(epoch.Add(-time.Hour))), claimBy("older", yesterday))),
+			in:   readyInput(claims(holdingClaimBy("middle", metav1.NewTime(epoch.Add(-time.Hour))), holdingClaimBy("older", yesterday))),
 			want: hostConflict,
 		},
-		"a newer object uses the host": {in: readyInput(claims(claimBy("newer", tomorrow))), want: accepted},
+		"a newer object uses the host": {in: readyInput(claims(holdingClaimBy("newer", tomorrow))), want: accepted},
 		"same age: the first by namespace may use the host": {
-			in: readyInput(claims(claimBy("older", epoch))), want: hostConflict,
+			in: readyInput(claims(holdingClaimBy("older", epoch))), want: hostConflict,
 		},
 		"same age: the last by namespace may not": {
-			in: readyInput(claims(claimBy("older", epoch, func(c *Claim) { c.Owner.Namespace = "zoo" }))), want: accepted,
+			in: readyInput(claims(holdingClaimBy("older", epoch, func(c *Claim) { c.Owner.Namespace = "zoo" }))), want: accepted,
 		},
 		"same age and namespace: the first by name may use the host": {
-			in: readyInput(claims(claimBy("older", epoch, func(c *Claim) { c.Owner.Namespace = "team" }))),
+			in: readyInput(claims(holdingClaimBy("older", epoch, func(c *Claim) { c.Owner.Namespace = "team" }))),
 			want: with(hostConflict, func(r *result) {
 				r.Message = `host "llm.example.com" on listener "http" of Gateway infra/llm is already used by the older VLLMService "older"; use another host or listener`
 			}),
 		},
 		"same age and namespace: the last by name may not": {
-			in: readyInput(claims(claimBy("zoo", epoch, func(c *Claim) { c.Owner.Namespace = "team" }))), want: accepted,
+			in: readyInput(claims(holdingClaimBy("zoo", epoch, func(c *Claim) { c.Owner.Namespace = "team" }))), want: accepted,
 		},
 		"same age, namespace and name: the first by kind may use the host": {
-			in: readyInput(claims(claimBy("qwen", epoch, func(c *Claim) { c.Owner.Namespace = "team" }))), want: accepted,
+			in: readyInput(claims(holdingClaimBy("qwen", epoch, func(c *Claim) { c.Owner.Namespace = "team" }))), want: accepted,
 		},
 		"an older object uses another host": {
-			in: readyInput(claims(claimBy("older", yesterday, func(c *Claim) { c.Ref.Host = "x.example.com" }))), want: accepted,
+			in: readyInput(claims(holdingClaimBy("older", yesterday, func(c *Claim) { c.Ref.Host = "x.example.com" }))), want: accepted,
 		},
 		"an older object uses the host on another listener": {
-			in: readyInput(claims(claimBy("older", yesterday, func(c *Claim) { c.Ref.SectionName = "https" }))), want: accepted,
+			in: readyInput(claims(holdingClaimBy("older", yesterday, func(c *Claim) { c.Ref.SectionName = "https" }))), want: accepted,
 		},
 		"an older object whose namespace the listener does not allow": {
 			in: readyInput(
 				listener(listenerOf("http", from(gatewayv1.NamespacesFromSelector, map[string]string{"llm": "yes"}))),
 				func(in *Input) { in.NamespaceLabels = map[string]string{"llm": "yes"} },
-				claims(claimBy("older", yesterday)),
+				claims(holdingClaimBy("older", yesterday)),
 			),
 			want: accepted,
 		},

@@ -98,6 +98,13 @@ func claimBy(name string, created metav1.Time, change ...func(*Claim)) Claim {
 	return c
 }
 
+// holdingClaimBy returns the claim of an object whose HTTPRoute already has the names that it asks for.
+func holdingClaimBy(name string, created metav1.Time, change ...func(*Claim)) Claim {
+	c := claimBy(name, created, change...)
+	c.previous.Routed = c.wants()
+	return c
+}
+
 // written returns the writes of an Output by stage, as "Verb Kind/name".
 func written(out Output) [][]string {
 	var all [][]string

@@ -76,8 +76,8 @@ type Claim struct {
 	// Offer determines with which other claims this one shares an alias.
 	Offer sharedalias.Offer
 
-	// previous is what the object already holds on the host. It is nil unless Input.Claim built the Claim.
-	previous *hostownership.PreviousState
+	// previous is what the object already holds on the host.
+	previous hostownership.PreviousState
 	// hasServerReport is true if the status of the object's HTTPRoute contains a report on servers, which shows that
 	// the Gateway runs Gangway's own data plane.
 	hasServerReport bool

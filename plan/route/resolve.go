@@ -78,7 +78,7 @@ func Resolve(ref Ref, gateway *gatewayv1.Gateway, routeNamespace string, namespa
 			r.Reason = NotAllowedByListener
 			r.Message = fmt.Sprintf("allowedRoutes.namespaces of listener %q of Gateway %s/%s does not include namespace %q: %s",
 				listener.Name, ref.Namespace, ref.Name, routeNamespace, why)
-		} else if pattern := listenerHostname(listener); !HostsIntersect(pattern, ref.Host) {
+		} else if pattern := listenerHostname(listener); !hostpattern.Overlap(pattern, ref.Host) {
 			r.Reason = HostnameMismatch
 			r.Message = fmt.Sprintf("host %q does not match hostname %q of listener %q of Gateway %s/%s",
 				ref.Host, pattern, listener.Name, ref.Namespace, ref.Name)
@@ -173,13 +173,3 @@ func listenerHostname(l *gatewayv1.Listener) string {
 	}
 	return string(*l.Hostname)
 }
-
-// HostsIntersect reports whether a host name can match both the listener's hostname (empty means all) and the
-// route's host.
-func HostsIntersect(listener, host string) bool {
-	return hostpattern.Overlap(listener, host)
-}
-
-// HostCovers reports whether pattern matches all names that host matches. A leading "*." matches one or more labels,
-// never none (Gateway API, HTTPRouteSpec.hostnames). Empty matches all names.
-func HostCovers(pattern, host string) bool { return hostpattern.Covers(pattern, host) }

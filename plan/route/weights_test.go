@@ -10,7 +10,7 @@ import (
 )
 
 func TestRouteKeepsTheNamesOfOldPodsDuringADownload(t *testing.T) {
-	competitor := claimBy("other", epoch, func(c *Claim) { c.Owner.Namespace, c.Models = "team", []string{"chat"} })
+	competitor := holdingClaimBy("other", epoch, func(c *Claim) { c.Owner.Namespace, c.Models = "team", []string{"chat"} })
 	for name, tc := range map[string]struct {
 		awaits      bool
 		aliases     []string

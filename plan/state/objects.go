@@ -88,7 +88,7 @@ func (g *Group) addObjects(positioned []positionedObject, failures podstate.Devi
 			}
 		case *corev1.Pod:
 			labeled := origin{o.Labels[names.LabelRevision], o.Labels[names.LabelRoleTemplateHash]}
-			r.Pods = append(r.Pods, &Pod{Pod: o, Index: at.index, Ready: IsReady(o), DeviceFailure: failures.Of(o), origin: labeled})
+			r.Pods = append(r.Pods, &Pod{Pod: o, Index: at.index, Ready: podstate.IsReady(o), DeviceFailure: failures.Of(o), origin: labeled})
 		case gang.Object:
 			g.AllGangs = append(g.AllGangs, o)
 		}

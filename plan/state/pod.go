@@ -74,7 +74,7 @@ func (p *Pod) ReadySince() time.Time {
 // HasBeenReady reports whether the Pod is Ready now or has been Ready before. In a Pod that was never Ready, the Ready
 // condition has not changed since the Pod was initialized.
 func (p *Pod) HasBeenReady() bool {
-	if p.Ready || p.Updating && IsReady(p.Pod) {
+	if p.Ready || p.Updating && podstate.IsReady(p.Pod) {
 		return true
 	}
 	ready, initialized := p.Condition(corev1.PodReady), p.Condition(corev1.PodInitialized)
@@ -85,9 +85,6 @@ func (p *Pod) HasBeenReady() bool {
 
 // Condition returns the Pod's condition of type t, or nil if it has none.
 func (p *Pod) Condition(t corev1.PodConditionType) *corev1.PodCondition { return condition(p.Pod, t) }
-
-// IsReady reports whether a Pod has the condition Ready with status True.
-func IsReady(pod *corev1.Pod) bool { return podstate.IsReady(pod) }
 
 func condition(pod *corev1.Pod, t corev1.PodConditionType) *corev1.PodCondition {
 	for i := range pod.Status.Conditions {

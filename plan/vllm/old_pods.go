@@ -11,11 +11,11 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/modelnames"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // During a rollout, old Pods can serve a different model name, on a different port, than the spec says. They receive
@@ -33,7 +33,7 @@ func withServedRevisions(s Snapshot) Snapshot {
 	var replicas []modelnames.Replica[*corev1.PodSpec]
 	templates := map[string]*corev1.PodSpec{}
 	for _, p := range s.Pods {
-		if isAvailable := state.IsReady(p) && p.DeletionTimestamp == nil; isAvailable || !isRolledOut {
+		if isAvailable := podstate.IsReady(p) && p.DeletionTimestamp == nil; isAvailable || !isRolledOut {
 			hash := cmp.Or(p.Labels[appsv1.DefaultDeploymentUniqueLabelKey], p.Name)
 			templates[hash] = cmp.Or(templates[hash], &p.Spec)
 			replicas = append(replicas, modelnames.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})

@@ -115,7 +115,7 @@ func deleteFinishedPods(s Snapshot) []action.Action {
 func hasRecovered(s Snapshot) bool {
 	ready := int32(0)
 	for _, pod := range currentPods(s) {
-		if state.IsReady(pod) && pod.DeletionTimestamp == nil {
+		if podstate.IsReady(pod) && pod.DeletionTimestamp == nil {
 			ready++
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -54,7 +55,7 @@ func withAdmission(s Snapshot, now time.Time) Snapshot {
 			var why *gang.Refusal
 			why, recheck = s.Kueue.WhyGated(pod, now)
 			a.hasGated, a.why = true, cmp.Or(a.why, why)
-		case kueuepod.IsManaged(pod) && !state.IsReady(pod) && scheduled != nil && now.Before(scheduled.LastTransitionTime.Add(deadline)):
+		case kueuepod.IsManaged(pod) && !podstate.IsReady(pod) && scheduled != nil && now.Before(scheduled.LastTransitionTime.Add(deadline)):
 			a.isLoading, recheck = true, scheduled.LastTransitionTime.Add(deadline)
 		}
 		if !recheck.IsZero() && (a.recheck.IsZero() || recheck.Before(a.recheck)) {

@@ -12,11 +12,11 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/pod/deletioncost"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/hungengines"
 	"github.com/gangway-serving/gangway/plan/internal/loadquery"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // When a ReplicaSet scales down, it deletes the Pods that are not Ready, and then those with the lowest deletion cost.
@@ -40,7 +40,7 @@ func findScaleDown(s Snapshot, now time.Time) scaleDown {
 		return scaleDown{}
 	}
 	excess := int(ptr.Deref(s.Deployment.Spec.Replicas, 1) - s.replicas())
-	ready := slices.DeleteFunc(activePods(s), func(pod *corev1.Pod) bool { return !state.IsReady(pod) })
+	ready := slices.DeleteFunc(activePods(s), func(pod *corev1.Pod) bool { return !podstate.IsReady(pod) })
 	if excess <= 0 || len(ready) < 2 {
 		return scaleDown{}
 	}

@@ -24,7 +24,7 @@ import (
 // Package swapstartup decides whether a swapped-in model has failed to start. This file only describes a VLLMService to
 // that package.
 
-func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), state.IsReady) }
+func serves(s Snapshot) bool { return slices.ContainsFunc(activePods(s), podstate.IsReady) }
 
 // analyzeStartup checks whether a model that uses model swapping, and is not serving yet, is failing to start. It also
 // returns how long to wait before checking again, or 0 if no timer is needed.

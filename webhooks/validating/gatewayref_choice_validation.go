@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -100,7 +101,7 @@ func unsharedWarnings(in route.Input, s routedNames, team []route.Claim, path *f
 // user-written HTTPRoutes, so the webhook drops the warning if one of them serves the name.
 func unknownFallbackWarnings(in route.Input, s routedNames, team []route.Claim, path *field.Path) []Warning {
 	hasName := func(c route.Claim) bool {
-		return slices.Contains(c.Models, s.fallback) && route.HostCovers(c.Ref.Host, in.Ref.Host)
+		return slices.Contains(c.Models, s.fallback) && hostpattern.Covers(c.Ref.Host, in.Ref.Host)
 	}
 	if s.fallback == "" || len(validateFallback(s, path)) > 0 || slices.ContainsFunc(team, hasName) {
 		return nil

@@ -10,6 +10,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -158,7 +159,7 @@ func validateHostname(r route.Resolution, host string, path *field.Path) field.E
 		return nil
 	}
 	hostname := string(*r.Listener.Hostname)
-	if route.HostsIntersect(hostname, host) {
+	if hostpattern.Overlap(hostname, host) {
 		return nil
 	}
 	return field.ErrorList{ruleListenerHost.invalid(path, host,

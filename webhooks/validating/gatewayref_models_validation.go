@@ -204,7 +204,7 @@ func hostOwners(in route.Input, others []route.Claim) (owners []route.Claim) {
 	for _, other := range others {
 		if common := hostpattern.Narrower(other.Ref.Host, in.Ref.Host); !seen.Has(common) {
 			seen.Insert(common)
-			owners = append(owners, route.HostOwner(slices.DeleteFunc(slices.Clone(all), func(c route.Claim) bool { return !route.HostCovers(c.Ref.Host, common) })))
+			owners = append(owners, route.HostOwner(slices.DeleteFunc(slices.Clone(all), func(c route.Claim) bool { return !hostpattern.Covers(c.Ref.Host, common) })))
 		}
 	}
 	return owners

@@ -6,6 +6,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/managermemory"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -17,10 +18,10 @@ var ruleSize = newRule(Rule{
 })
 
 func validateSize(ms *workloadv1alpha1.ModelServing, replicas int32, path *field.Path) field.ErrorList {
-	if names.TotalPods(&ms.Spec, replicas) <= names.MaxPods {
+	if modelinfo.TotalPods(&ms.Spec, replicas) <= names.MaxPods {
 		return nil
 	}
-	per := names.PodsPerGroup(&ms.Spec)
+	per := modelinfo.PodsPerGroup(&ms.Spec)
 	switch {
 	case per > names.MaxPods:
 		return field.ErrorList{ruleSize.invalid(path, replicas, "each group would have %d Pods: "+
@@ -44,13 +45,13 @@ var ruleMemory = newRule(Rule{
 // creation.
 func Memory(ms, old *workloadv1alpha1.ModelServing, bytes int64) field.ErrorList {
 	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), managermemory.Limit(bytes)
-	pods := names.TotalPods(&ms.Spec, replicas)
+	pods := modelinfo.TotalPods(&ms.Spec, replicas)
 	err := limit.Check(&ms.Spec, pods, 0)
 	if err == nil || pods > names.MaxPods {
 		return nil
 	}
 	if old != nil {
-		if had := names.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)); pods <= had && limit.Check(&old.Spec, had, 0) != nil {
+		if had := modelinfo.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)); pods <= had && limit.Check(&old.Spec, had, 0) != nil {
 			return nil
 		}
 	}

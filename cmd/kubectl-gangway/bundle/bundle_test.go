@@ -38,6 +38,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -280,7 +281,7 @@ func TestBundleHasTheDownloadWithoutItsToken(t *testing.T) {
 		corev1.EnvVar{Name: "HF_ENDPOINT", Value: "https://user:planted-password@mirror.example"})
 	download.Spec.RestartPolicy = corev1.RestartPolicyOnFailure
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "download", OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "download", OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)}},
 		Spec:       batchv1.JobSpec{Template: corev1.PodTemplateSpec{Spec: *download.Spec.DeepCopy()}},
 	}
 	create(t, job)
@@ -313,7 +314,7 @@ func TestALogThatReachesTheLineLimitIsListedAsShortened(t *testing.T) {
 	create(t, ms)
 	for _, name := range []string{"verbose", "quiet"} {
 		p := pod(namespace, name, node, map[string]string{names.LabelModelServing: "sample"})
-		p.OwnerReferences = []metav1.OwnerReference{names.OwnerReference(ms)}
+		p.OwnerReferences = []metav1.OwnerReference{podmeta.OwnerReference(ms)}
 		create(t, p)
 	}
 

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
 const (
@@ -77,7 +77,7 @@ func (b *bundle) addLogs(folder string, objects []unstructured.Unstructured) {
 // rank returns a sort key that is lower for Pods whose logs are more likely to explain a problem.
 func rank(pod *corev1.Pod) int {
 	switch {
-	case !state.IsReady(pod):
+	case !podstate.IsReady(pod):
 		return 0
 	case slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }):
 		return 1

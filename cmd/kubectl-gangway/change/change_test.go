@@ -337,7 +337,7 @@ func TestCompletionOffersTheServingGroupsThatExist(t *testing.T) {
 	}
 	for i, ordinal := range []int{10, 2, 2} {
 		pod := &corev1.Pod{Spec: PodTemplate("a").Spec, ObjectMeta: metav1.ObjectMeta{
-			Namespace: env.ns, Name: fmt.Sprint("pod-", i), OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
+			Namespace: env.ns, Name: fmt.Sprint("pod-", i), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
 			Labels: map[string]string{names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, ordinal)},
 		}}
 		if err := env.client.Create(t.Context(), pod); err != nil {

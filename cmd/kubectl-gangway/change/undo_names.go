@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -211,6 +212,6 @@ func (v versions) earlierModels(staying []string) []string {
 // mayBeServed reports whether the model may currently be serving the given name. It returns false only if the model has
 // Pods and no Ready Pod lists that name in its flags.
 func mayBeServed(name string, pods []*corev1.Pod) bool {
-	serves := func(p *corev1.Pod) bool { return state.IsReady(p) && engine.Read(&p.Spec).Names().Lists(name) }
+	serves := func(p *corev1.Pod) bool { return podstate.IsReady(p) && engine.Read(&p.Spec).Names().Lists(name) }
 	return len(pods) == 0 || slices.ContainsFunc(pods, serves)
 }

@@ -10,6 +10,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -61,5 +62,5 @@ func routesOf(all []*unstructured.Unstructured) (routes []route.Input) {
 func shareAHost(a, b route.Input) bool {
 	listener := *a.Ref
 	listener.Host = b.Ref.Host
-	return a.Owner != b.Owner && listener == *b.Ref && route.HostsIntersect(a.Ref.Host, b.Ref.Host)
+	return a.Owner != b.Owner && listener == *b.Ref && hostpattern.Overlap(a.Ref.Host, b.Ref.Host)
 }

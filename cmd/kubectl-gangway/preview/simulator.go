@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/forbidden"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/memoryclient"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -173,7 +174,7 @@ func (c *simulator) reconcile(ctx context.Context, obj *unstructured.Unstructure
 }
 
 func (c *simulator) reconcileModelServing(ctx context.Context, ms *workloadv1alpha1.ModelServing, now time.Time) (route.Input, error) {
-	if names.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)) > names.MaxPods {
+	if modelinfo.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)) > names.MaxPods {
 		return route.Input{}, nil // Admission rejects a model this large, and simulating its Pods would exhaust memory.
 	}
 	s, err := c.modelServing(ctx, ms)

@@ -10,9 +10,9 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/redact"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/modelrenames"
-	planroute "github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -123,7 +123,7 @@ func (e *explanation) follow() {
 // moreSpecific reports whether hostname matches host and is at least as specific as best, the best match so far. A
 // hostname can be empty or a wildcard.
 func moreSpecific(hostname, best, host string) bool {
-	return planroute.HostCovers(hostname, host) && planroute.HostCovers(best, hostname)
+	return hostpattern.Covers(hostname, host) && hostpattern.Covers(best, hostname)
 }
 
 // findListener determines which Gateway listener the request reaches, and why the other listeners do not apply. The
@@ -148,7 +148,7 @@ func (e *explanation) findListener() {
 		case e.Listener == &listeners[i]:
 		case !hasPort(l):
 			addOther(unlikely, name, fmt.Sprintf("it is for %s on port %d", l.Protocol, l.Port))
-		case !planroute.HostCovers(l.Hostname, host):
+		case !hostpattern.Covers(l.Hostname, host):
 			addOther(unlikely, name, "it is for "+l.Hostname)
 		case !l.Accepted:
 			addOther(&e.Others, name, "it is not accepted: "+strings.Join(l.Problems, "; "))

@@ -11,8 +11,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/translate/input"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
-	planroute "github.com/gangway-serving/gangway/plan/route"
 )
 
 // route is a Gateway API route of any kind, such as an HTTPRoute or a TCPRoute.
@@ -108,5 +108,5 @@ func (r *route) addBackends(refs ...gatewayv1.BackendRef) {
 
 // covers reports whether the route's hostnames match a host. A route without hostnames matches every host.
 func (r *route) covers(host string) bool {
-	return len(r.Hostnames) == 0 || slices.ContainsFunc(r.Hostnames, func(h string) bool { return planroute.HostCovers(h, host) })
+	return len(r.Hostnames) == 0 || slices.ContainsFunc(r.Hostnames, func(h string) bool { return hostpattern.Covers(h, host) })
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan"
@@ -162,7 +163,7 @@ func (c *cluster) advance() {
 		return o.GetDeletionTimestamp() != nil
 	})
 	for _, p := range all[*corev1.Pod](c) {
-		if isBound(p) && p.DeletionTimestamp == nil && !state.IsReady(p) {
+		if isBound(p) && p.DeletionTimestamp == nil && !podstate.IsReady(p) {
 			c.put((&PodWrapper{Pod: *p.DeepCopy()}).Ready(c.now).Obj())
 		}
 	}

@@ -15,6 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -151,7 +152,7 @@ func TestReconcileAcceptsThePodGroupOfAnotherGroup(t *testing.T) {
 		t.Error("an equal PodGroup is updated")
 	}
 	manual := third.DeepCopy()
-	manual.Labels[names.LabelGroup], manual.Labels[names.LabelModelInfer] = "sample-0", "sample-0"
+	manual.Labels[names.LabelGroup], manual.Labels[podmeta.LabelModelInfer] = "sample-0", "sample-0"
 	manual.Spec.MinMember = 1
 	got, changed := volcano.Reconcile(manual, first)
 	if !changed {

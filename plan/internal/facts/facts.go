@@ -167,7 +167,7 @@ func read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 }
 
 func validate(spec *workloadv1alpha1.ModelServingSpec) error {
-	if size := names.TotalPods(spec, ptr.Deref(spec.Replicas, 1)); size > names.MaxPods {
+	if size := modelinfo.TotalPods(spec, ptr.Deref(spec.Replicas, 1)); size > names.MaxPods {
 		return fmt.Errorf("spec.replicas: all ServingGroups together would have %d Pods, and a cluster has at most %d; lower replicas, or the replicas or workerReplicas of a role", size, names.MaxPods)
 	}
 	_, malformed := rollout.GroupLimits(spec, 0)

@@ -6,6 +6,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -63,7 +64,7 @@ func (m *Model) hasUpdatedPod(group string) bool {
 func (m *Model) canServeAgain(unit UnitName) bool {
 	hasStopped := func(p *state.Pod) bool {
 		hasNewImages := p.Updating && !p.AwaitsImages
-		return p.DeletionTimestamp != nil || hasNewImages || !state.IsReady(p.Pod)
+		return p.DeletionTimestamp != nil || hasNewImages || !podstate.IsReady(p.Pod)
 	}
 	isLost := func(r *state.Replica) bool {
 		v := runningVersion(r)

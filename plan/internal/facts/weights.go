@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
@@ -42,7 +43,7 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 		Records: ms.Status.Weights, Conditions: ms.Status.Conditions, FailedWrites: faults, Now: now,
 	}
 	if in.Spec != nil {
-		in.OwnerRef, in.Pod = names.OwnerReference(ms), engineTemplate(update)
+		in.OwnerRef, in.Pod = podmeta.OwnerReference(ms), engineTemplate(update)
 		var known revision.Template
 		known, in.KnownBytes = recordedCommit(update, s.Revisions)
 		in.KnownCommit, in.KnownChoice, in.IsKnownForPod = known.Commit, known.Choice, update.Commit != ""

@@ -50,7 +50,7 @@ func Pods(report *podreport.Report, pods []*corev1.Pod, now time.Time) (hung []*
 
 // HasLoaded reports whether a Pod has loaded its model: it is Ready, or it was Ready and has only failed its probe
 // since then.
-func HasLoaded(pod *corev1.Pod) bool { return state.IsReady(pod) || podstate.HasLostReadiness(pod) }
+func HasLoaded(pod *corev1.Pod) bool { return podstate.IsReady(pod) || podstate.HasLostReadiness(pod) }
 
 // Cause returns the user-facing message for a Pod whose engine is hung.
 func Cause(pod string) string {

@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kueuepod"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
@@ -34,7 +35,7 @@ func First(blockers state.Blockers, pods ...*corev1.Pod) *Problem {
 	slices.SortFunc(pods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for _, check := range checks {
 		for _, pod := range pods {
-			if pod.DeletionTimestamp != nil || state.IsReady(pod) {
+			if pod.DeletionTimestamp != nil || podstate.IsReady(pod) {
 				continue
 			}
 			found := check(blockers.Pod(pod))

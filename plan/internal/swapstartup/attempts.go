@@ -11,6 +11,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/internal/exitedcontainers"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -44,7 +45,9 @@ func countedPods(record *workloadv1alpha1.StartStatus, o Observed, clock *facts.
 		return !p.HasBeenReady() && !p.Updating && p.CreationTimestamp.Add(lagTime).Before(record.Time.Time)
 	})
 	// Ready Pods do not count, because a worker or a router can be Ready while the entry Pod keeps crashing.
-	canStart := func(p *state.Pod) bool { return !state.IsReady(p.Pod) && !p.IsFinished() && !facts.IsUnschedulable(p) }
+	canStart := func(p *state.Pod) bool {
+		return !podstate.IsReady(p.Pod) && !p.IsFinished() && !facts.IsUnschedulable(p)
+	}
 	if !o.HasAllPods || o.FreesCapacity || slices.ContainsFunc(others, canStart) || hasJustFreedCapacity(record, clock) {
 		return others
 	}

@@ -120,7 +120,7 @@ func downSince(pods []*state.Pod) (earliest time.Time) {
 		if p.HasBeenReady() {
 			since = p.ReadySince()
 		}
-		if !state.IsReady(p.Pod) && (earliest.IsZero() || since.Before(earliest)) {
+		if !podstate.IsReady(p.Pod) && (earliest.IsZero() || since.Before(earliest)) {
 			earliest = since
 		}
 	}

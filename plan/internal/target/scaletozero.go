@@ -8,11 +8,11 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/swapstartup"
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 func isScaledToZero(c *metav1.Condition) bool { return c != nil && c.Status == metav1.ConditionTrue }
@@ -50,7 +50,7 @@ func scaleToZeroCondition(m *Model) *metav1.Condition {
 
 // coldStartObstacle returns why the working Pods would not come back after scaling to zero, or "" if no reason is known.
 func coldStartObstacle(m *Model) string {
-	if !slices.ContainsFunc(m.View.Pods, state.IsReady) {
+	if !slices.ContainsFunc(m.View.Pods, podstate.IsReady) {
 		return ""
 	}
 	if m.Refusal != nil {

@@ -7,6 +7,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/target"
@@ -142,7 +143,7 @@ func isUsablePrefill(o *arbiter.Outcome, r *state.Replica) bool {
 func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 	for _, r := range d.g.Replicas {
 		p := r.Entry()
-		isEndpoint := p != nil && state.IsReady(p.Pod) && isSelected(p)
+		isEndpoint := p != nil && podstate.IsReady(p.Pod) && isSelected(p)
 		if !isEndpoint || s.serving[p] == names.EntryValue {
 			continue
 		}

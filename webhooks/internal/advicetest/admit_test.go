@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -195,7 +196,7 @@ func (w *world) routeInput(model client.Object) route.Input {
 	for _, key := range []string{"model", "other"} {
 		rival, exists := route.For(w.object(key))
 		isRival := exists && rival.Owner.UID != in.Owner.UID && rival.Ref != nil && rival.Ref.SectionName == in.Ref.SectionName
-		if isRival && route.HostsIntersect(rival.Ref.Host, in.Ref.Host) {
+		if isRival && hostpattern.Overlap(rival.Ref.Host, in.Ref.Host) {
 			in.Claims = append(in.Claims, rival.Claim())
 		}
 	}

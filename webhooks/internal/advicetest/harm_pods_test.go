@@ -15,6 +15,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/managermemory"
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -36,7 +37,7 @@ func managerRefuses(w *world) error {
 		return nil
 	}
 	noOthers := func() []workloadv1alpha1.ModelServing { return nil }
-	return managermemory.Limit(w.settings().ManagerMiB<<20).CheckStored(ms, names.TotalPods(&ms.Spec, *ms.Spec.Replicas), 0, noOthers)
+	return managermemory.Limit(w.settings().ManagerMiB<<20).CheckStored(ms, modelinfo.TotalPods(&ms.Spec, *ms.Spec.Replicas), 0, noOthers)
 }
 
 func plannerRefuses(w *world) error {

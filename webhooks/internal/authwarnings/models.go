@@ -12,6 +12,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -71,7 +72,7 @@ func isOwnedByModel(h *gatewayv1.HTTPRoute) bool {
 
 func (r Route) matchesHostOf(l gatewayv1.Listener) bool {
 	return len(r.hosts) == 0 || slices.ContainsFunc(r.hosts, func(host gatewayv1.Hostname) bool {
-		return route.HostsIntersect(string(ptr.Deref(l.Hostname, "")), string(host))
+		return hostpattern.Overlap(string(ptr.Deref(l.Hostname, "")), string(host))
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/inference/modelrouting"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/routerules"
@@ -48,6 +49,6 @@ func isOnHost(r *gatewayv1.HTTPRoute, ref route.Ref) bool {
 		isGateway := ptr.Deref(p.Kind, "Gateway") == "Gateway" && namespace == ref.Namespace && string(p.Name) == ref.Name
 		return isGateway && (p.SectionName == nil || string(*p.SectionName) == ref.SectionName)
 	}
-	coversHost := func(host gatewayv1.Hostname) bool { return route.HostCovers(string(host), ref.Host) }
+	coversHost := func(host gatewayv1.Hostname) bool { return hostpattern.Covers(string(host), ref.Host) }
 	return slices.ContainsFunc(r.Spec.ParentRefs, isListener) && (len(r.Spec.Hostnames) == 0 || slices.ContainsFunc(r.Spec.Hostnames, coversHost))
 }

@@ -10,7 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
 // maxNodes limits how many nodes are read for a large model, because each takes one API request.
@@ -21,7 +21,7 @@ const maxNodes = 32
 // nodes. That is not an error, and the diagnosis then relies on what the Pods show.
 func withNodesOf(ctx context.Context, c client.Reader, pods []*corev1.Pod, known map[string]*corev1.Node) (map[string]*corev1.Node, error) {
 	var wanted []string
-	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods), state.IsReady), pods) {
+	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods), podstate.IsReady), pods) {
 		if name := pod.Spec.NodeName; name != "" && known[name] == nil && len(wanted) < maxNodes && !slices.Contains(wanted, name) {
 			wanted = append(wanted, name)
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/explain"
@@ -66,7 +67,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 func existingObjects(s state.Snapshot) []Part {
 	var parts []Part
 	for _, p := range s.Pods {
-		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision]), s.Blockers))
+		parts = append(parts, pod(&state.Pod{Pod: p, Ready: podstate.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision]), s.Blockers))
 	}
 	for _, pg := range s.Gangs {
 		parts = append(parts, object(action.KindOf(pg), pg, Exists, true))

@@ -11,6 +11,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -32,7 +33,7 @@ func OfVLLMService(s vllm.Snapshot, o explain.Observed) Model {
 	}
 	var pods []Part
 	for _, found := range s.Pods {
-		pods = append(pods, pod(&state.Pod{Pod: found, Ready: state.IsReady(found)}, "", s.Blockers))
+		pods = append(pods, pod(&state.Pod{Pod: found, Ready: podstate.IsReady(found)}, "", s.Blockers))
 	}
 	slices.SortFunc(pods, func(a, b Part) int { return cmp.Compare(a.Name, b.Name) })
 

@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/internal/words"
-	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // reducedRequest is what remains of a parentRequest after its Gateway's older routes have been allocated their
@@ -187,7 +187,7 @@ func intersectsAny(domain string, others sets.Set[string]) bool {
 		return others.HasAny(listeners.DomainsCovering(domain)...)
 	}
 	for other := range others {
-		if route.HostsIntersect(listeners.HostnameOf(domain), listeners.HostnameOf(other)) {
+		if hostpattern.Overlap(listeners.HostnameOf(domain), listeners.HostnameOf(other)) {
 			return true
 		}
 	}

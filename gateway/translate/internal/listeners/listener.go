@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -153,14 +154,14 @@ func (l *Listener) Domains(hostnames []gatewayv1.Hostname) (domains []string, ma
 	}
 	for _, name := range hostnames {
 		host := string(name)
-		if !route.HostsIntersect(l.Hostname, host) {
+		if !hostpattern.Overlap(l.Hostname, host) {
 			continue
 		}
 		matches = true
-		if !route.HostCovers(l.Hostname, host) {
+		if !hostpattern.Covers(l.Hostname, host) {
 			host = l.Hostname // The more specific of the two hostnames applies.
 		}
-		isForAnother := slices.ContainsFunc(l.narrower, func(other string) bool { return route.HostCovers(other, host) })
+		isForAnother := slices.ContainsFunc(l.narrower, func(other string) bool { return hostpattern.Covers(other, host) })
 		if l.Table != "" && !isForAnother && !slices.Contains(domains, domainOf(host)) {
 			domains = append(domains, domainOf(host))
 		}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
-	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
 )
 
 // Port is a port on which the proxy Pods listen.
@@ -102,7 +102,7 @@ func (n neighbors) narrowerThan(l *Listener) (hostnames []string) {
 		return nil
 	}
 	for _, other := range n {
-		if other != l && route.HostCovers(l.Hostname, other.Hostname) {
+		if other != l && hostpattern.Covers(l.Hostname, other.Hostname) {
 			hostnames = append(hostnames, other.Hostname)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // FindService returns the Service of the target's Gateway, and the Service port for the target's listener. It finds the
@@ -44,7 +44,7 @@ func findProxyPod(ctx context.Context, from client.Reader, t Target) (pod types.
 	}
 	for i := range pods.Items {
 		p := &pods.Items[i]
-		if port := portOf(p, listener.TargetPort); port != 0 && p.DeletionTimestamp == nil && state.IsReady(p) {
+		if port := portOf(p, listener.TargetPort); port != 0 && p.DeletionTimestamp == nil && podstate.IsReady(p) {
 			return client.ObjectKeyFromObject(p), port, nil
 		}
 	}

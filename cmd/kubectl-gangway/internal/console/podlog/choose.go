@@ -10,8 +10,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/pod/exitlog"
+	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // maxPods limits the Pods whose logs the user can choose from. The Pods with the most informative logs are kept.
@@ -94,7 +94,7 @@ func rankOf(pod *corev1.Pod) int {
 		return 0
 	case pod.Spec.NodeName == "" || pod.Status.Phase == corev1.PodFailed:
 		return 4
-	case state.IsReady(pod):
+	case podstate.IsReady(pod):
 		return 3
 	case slices.ContainsFunc(statusesOf(pod), hasFailed):
 		return 1

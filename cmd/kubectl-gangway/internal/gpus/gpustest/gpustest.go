@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
+	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
@@ -87,7 +88,7 @@ func (c *Cluster) Route(namespace, model string, conditions ...metav1.Condition)
 	c.Routes = append(c.Routes, gatewayv1.HTTPRoute{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: namespace, Name: model, Labels: map[string]string{names.LabelManagedBy: names.ManagedByGangway},
-			OwnerReferences: []metav1.OwnerReference{names.OwnerReference(gangwaytesting.MakeModelServing(model).Obj())},
+			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(gangwaytesting.MakeModelServing(model).Obj())},
 		},
 		Status: gatewayv1.HTTPRouteStatus{RouteStatus: gatewayv1.RouteStatus{Parents: []gatewayv1.RouteParentStatus{{
 			ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController, Conditions: conditions,

@@ -1,11 +1,11 @@
-package names_test
+package modelinfo_test
 
 import (
 	"math"
 	"testing"
 
+	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/plan/names"
 )
 
 func TestPodCounts(t *testing.T) {
@@ -36,10 +36,10 @@ func TestPodCounts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ms := tc.ms.Obj()
-			if per := names.PodsPerGroup(&ms.Spec); per != tc.per {
+			if per := modelinfo.PodsPerGroup(&ms.Spec); per != tc.per {
 				t.Errorf("PodsPerGroup = %d, want %d", per, tc.per)
 			}
-			if size := names.TotalPods(&ms.Spec, *ms.Spec.Replicas); size != tc.size {
+			if size := modelinfo.TotalPods(&ms.Spec, *ms.Spec.Replicas); size != tc.size {
 				t.Errorf("TotalPods = %d, want %d", size, tc.size)
 			}
 		})
