@@ -226,7 +226,7 @@ func runSolver(ctx context.Context, args []string) error {
 		return err
 	}
 	failed := make(chan error, 1)
-	go func() { failed <- s.Listen(klog.Background()) }()
+	go func() { failed <- s.Listen(ctx, klog.Background()) }()
 	select {
 	case err := <-failed:
 		return err
