@@ -25,7 +25,3 @@ verify: generators ## Check that generated files and go.mod are up to date
 
 fmt: golangci-lint ## Format the Go code
 	bin/assets/golangci-lint fmt
-
-# Deprecated: use lint.
-vet:
-	go vet ./...

@@ -36,12 +36,6 @@ clean-tools: ## Delete all tools, also from the user's cache directory
 	@$(PROVIDE) -clean
 	rm -rf bin
 
-# Deprecated: the targets that need these build them.
-gateway-bed: programs build traefik
-
-# Deprecated: use generators.
-controller-gen: generators
-
 need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API server
 	@$(PROVIDE) $(if $(filter $(ASSETS),$(KUBEBUILDER_ASSETS)),$(CONTROL_PLANE)) crds
 	@for program in etcd kube-apiserver; do \
