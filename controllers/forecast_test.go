@@ -186,8 +186,6 @@ func (f *forecastTest) settle() state.Snapshot {
 	return s
 }
 
-// gangtest.Volcano() is what the Volcano in the test's API server supports.
-
 // history contains all versions of the ModelServings in a namespace.
 type history struct {
 	gatherer *gather.ModelServings

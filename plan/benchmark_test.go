@@ -46,9 +46,7 @@ func BenchmarkComputeCreate(b *testing.B) {
 	}
 }
 
-var (
-	startTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-)
+var startTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // large returns a ModelServing with groups of 8 Pods: 2 prefill and 2 decode replicas with a worker each.
 func large(groups int32) *workloadv1alpha1.ModelServing {

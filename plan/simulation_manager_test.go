@@ -441,7 +441,8 @@ func (m *manager) end() {
 // sawPodGroup reports whether the pass observed or created the named PodGroup. If such a PodGroup no longer exists,
 // another client has deleted it.
 func (p *pass) sawPodGroup(podGroup string) bool {
-	return p.createdPodGroups[podGroup] || slices.ContainsFunc(gangtest.PodGroups(p.snapshot.Gangs), func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == podGroup })
+	isNamed := func(pg *schedulingv1beta1.PodGroup) bool { return pg.Name == podGroup }
+	return p.createdPodGroups[podGroup] || slices.ContainsFunc(gangtest.PodGroups(p.snapshot.Gangs), isNamed)
 }
 
 // isDue reports whether a pass has been triggered or the requeue time has arrived.

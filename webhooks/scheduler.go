@@ -64,7 +64,7 @@ func inBackground(ctx context.Context, read func(context.Context) (gang.Schedule
 }
 
 func (c *clusterReader) readScheduler(ctx context.Context, namespace string, annotations map[string]string) (gang.Scheduler, error) {
-	support, err := c.gangSupport(ctx)
+	support, err := c.volcanoSupport(ctx)
 	if err != nil || !support.PodGroups {
 		return nil, err
 	}
@@ -88,9 +88,9 @@ type podGroupCRD struct {
 	support         volcano.Support
 }
 
-// gangSupport returns the features that the installed Volcano PodGroup CRD supports. It reads the CRD's schema again
-// only when the CRD has changed.
-func (c *clusterReader) gangSupport(ctx context.Context) (volcano.Support, error) {
+// volcanoSupport returns the features that the installed Volcano PodGroup CRD supports. It reads the CRD's schema
+// again only when the CRD has changed.
+func (c *clusterReader) volcanoSupport(ctx context.Context) (volcano.Support, error) {
 	current := crdMetadata()
 	if err := c.cached.Get(ctx, client.ObjectKey{Name: crdPodGroups}, current); err != nil {
 		return volcano.Support{}, client.IgnoreNotFound(err)

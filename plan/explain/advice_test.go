@@ -9,6 +9,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/internal/podproblem"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -51,6 +52,22 @@ func TestAContainersLogDoesNotChooseTheAdvice(t *testing.T) {
 		if got, want := advice(problem), "read its logs: kubectl logs p -c c --previous"; got != want || !strings.Contains(problem.Message, log) {
 			t.Errorf("the advice for %q is %q, want %q", problem.Message, got, want)
 		}
+	}
+}
+
+func TestQueueObstaclesExplainAnUnschedulablePod(t *testing.T) {
+	const shortage = `queue "q" has too little cpu left; raise the capability, or free some of it`
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "p"}, Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{
+		Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: "pod group is not ready",
+	}}}}
+	x := &explanation{blockers: state.Blockers{Queue: map[string]gang.Obstacles{"p": {{Kind: gang.QueueShortage, Message: shortage}}}}}
+
+	problem := x.problemOfPod(pod)
+	if want := `Pod "p": Volcano reports insufficient capacity in the cluster or in the queue; ` + shortage; problem.Message != want {
+		t.Errorf("the message is %q, want %q", problem.Message, want)
+	}
+	if got, want := advice(problem), volcano.Advice(gang.QueueShortage); got != want {
+		t.Errorf("the advice is %q, want %q", got, want)
 	}
 }
 

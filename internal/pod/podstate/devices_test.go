@@ -17,7 +17,7 @@ func TestDeviceFailureAppliesOnlyToThePodThatStillWaits(t *testing.T) {
 	}
 	failures := podstate.FindDeviceFailures([]*corev1.Pod{pod}, []corev1.Event{{
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: pod.Name, UID: pod.UID},
-		Source:         corev1.EventSource{Component: "kubelet"},
+		LastTimestamp:  metav1.Unix(1, 0),
 		Type:           corev1.EventTypeWarning, Reason: podstate.ReasonDevicesNotPrepared, Message: "GPU is lost", Count: 2,
 	}})
 	if got := failures.Of(pod); got == nil || got.Message != "GPU is lost" || got.Attempts != 2 {
