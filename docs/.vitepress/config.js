@@ -1,7 +1,6 @@
 import { defineConfig } from 'vitepress'
 import { configureMarkdown, slugify } from './markdown.js'
 import { introduction, sections } from './navigation.js'
-import { redirectHeadings, redirectPages } from './redirects.js'
 import { repository } from './repository.js'
 
 // Only the guide and the group of the open page are unfolded.
@@ -26,8 +25,6 @@ export default defineConfig({
   transformPageData(page) {
     if (page.relativePath === 'index.md') page.frontmatter = home()
   },
-  transformHead: redirectHeadings,
-  buildEnd: redirectPages,
   markdown: {
     attrs: { disable: true },
     anchor: { slugify },

@@ -5,8 +5,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { after, before, test } from 'node:test'
 import { chromium } from 'playwright-core'
-import { redirects } from './redirects.js'
-import { repository } from './repository.js'
 
 const site = path.resolve(import.meta.dirname, '../../dist/docs')
 const host = 'https://docs.example'
@@ -62,39 +60,9 @@ test('every page', async () => {
   for (const { from, to, anchor } of links) {
     if (anchor && !anchors.get(to).has(anchor)) problems.push(`${from}: link to ${to}#${anchor}, which does not exist`)
   }
-  const unlinked = ['404.html', ...redirects.map(([from]) => from)]
   for (const file of fs.readdirSync(site, { recursive: true })) {
     const address = '/' + file.replace(/(^|\/)index\.html$/, '$1')
-    if (file.endsWith('.html') && !unlinked.includes(file) && !anchors.has(address)) problems.push(`no page has a link to ${address}`)
-  }
-  assert.deepEqual(problems, [])
-})
-
-// `go test ./docs` follows the moved headings too, which are too many for a browser.
-test('every removed page leads to a page', async () => {
-  for (const [from] of redirects.filter(([from]) => !from.includes('#'))) {
-    await page.goto(`${host}/${from}`, { waitUntil: 'commit' })
-    await page.waitForFunction(() => document.getElementById(location.hash.slice(1) || 'app'))
-  }
-  assert.deepEqual(problems, [])
-})
-
-test('each kind of redirect', async () => {
-  await page.route(`${repository}/**`, route => route.fulfill({ contentType: 'text/html', body: '<p id="upgrade-from-050">The changelog</p>' }))
-  for (const [from, to] of Object.entries({
-    'guides/kueue.html': 'recipes/kueue.html',
-    'guides/kueue.html#keep-models-outside-kueue': 'recipes/kueue.html#keep-models-outside-kueue',
-    'console.html': 'top-and-console.html#the-console',
-    'load.html#answers-are-slow': 'guide/failed-requests.html#diagnose-slow-responses',
-    'monitoring.html#without-helm-or-the-operator': 'install.html#monitoring-without-helm-or-the-operator',
-    '#migrate': 'index.html#recipes',
-    'upgrade.html#from-050': `${repository}/blob/main/CHANGELOG.md#upgrade-from-050`,
-  })) {
-    const target = new URL(to, host)
-    await page.goto('about:blank') // A browser does not load the open page again for another anchor.
-    await page.goto(`${host}/${from}`, { waitUntil: 'commit' })
-    await page.waitForURL(target.href)
-    await page.locator(target.hash || 'h1').waitFor()
+    if (file.endsWith('.html') && file !== '404.html' && !anchors.has(address)) problems.push(`no page has a link to ${address}`)
   }
   assert.deepEqual(problems, [])
 })
