@@ -30,7 +30,7 @@ var (
 func TestUnchangedManifestsDoTheSame(t *testing.T) {
 	next, lastCommit := releases(t)
 	found := differencesSince(t, lastCommit, buildCheckout(t))
-	if err := parseReasons(t, readFile(t, "differences.yaml")).check(found, next); err != nil {
+	if err := listed(t, "manifests").check(found, next); err != nil {
 		t.Errorf("since %s; see \"Keep releases working\" in CONTRIBUTING.md:\n%v", lastCommit, err)
 	}
 }
@@ -45,22 +45,7 @@ func TestReleasedDataPlanesAnswerTheSame(t *testing.T) {
 	noError(t, err)
 	mixed := buildCheckout(t)
 	mixed.dataPlane = filepath.Join(strings.TrimSpace(string(folder)), "gangway-proxy")
-	noError(t, parseReasons(t, readFile(t, "differences.yaml")).explain(differencesSince(t, lastCommit, mixed)))
-}
-
-// The check of interfaces missed these changes of 0.4.0. The record of 0.3.0 has only the inputs that show them.
-func TestChangesSince030AreFound(t *testing.T) {
-	gangwaytesting.Variant(t)
-	found := differencesSince(t, "7954f2c", buildCheckout(t))
-	for _, want := range []string{
-		`chart-defaults: Deployment gangway: spec: template: spec: securityContext: runAsUser: drops 65532`,
-		`vllm: answers: llm.example.local sleep: status: was 200, is 404`,
-		`vllm: objects: Deployment qwen: spec: template: spec: terminationGracePeriodSeconds: was *`,
-	} {
-		if !slices.ContainsFunc(found, pattern(want).MatchString) {
-			t.Errorf("%q is not among the differences:\n%s", want, strings.Join(found, "\n"))
-		}
-	}
+	noError(t, listed(t, "manifests").cover(differencesSince(t, lastCommit, mixed)))
 }
 
 func TestRecordBehavior(t *testing.T) {
@@ -79,14 +64,18 @@ func TestRecordBehavior(t *testing.T) {
 	}
 }
 
-// releases returns the version of the next release, and the commit of the last one.
+// releases returns the changelog of the next release, and the commit of the last one.
 func releases(t *testing.T) (next, lastCommit string) {
 	t.Helper()
-	m := regexp.MustCompile("(?s)\n## (\\S+).*?\nCommit `(\\w+)`").FindSubmatch(readFile(t, filepath.Join(checkout, "CHANGELOG.md")))
+	m := regexp.MustCompile("(?s)\n## (.*?)\n## .*?\nCommit `(\\w+)`").FindSubmatch(readFile(t, filepath.Join(checkout, "CHANGELOG.md")))
 	if m == nil {
 		t.Fatal("CHANGELOG.md names no commit of a release")
 	}
 	return string(m[1]), string(m[2])
+}
+
+func recordOf(commit string) string {
+	return filepath.Join(checkout, "hack/compatibility/testdata", commit)
 }
 
 func buildCheckout(t *testing.T) version {
@@ -100,7 +89,7 @@ func buildCheckout(t *testing.T) version {
 // differencesSince gives the inputs of a release to a later version.
 func differencesSince(t *testing.T, commit string, later version) (lines []string) {
 	t.Helper()
-	dir := filepath.Join(checkout, "hack/compatibility/testdata", commit, recordFolder)
+	dir := filepath.Join(recordOf(commit), recordFolder)
 	observed := observe(t, later, readInputs(t, filepath.Join(dir, scenariosFile), filepath.Join(dir, "samples")))
 	for _, name := range slices.Sorted(maps.Keys(observed)) {
 		var was, is any

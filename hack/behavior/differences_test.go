@@ -15,7 +15,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// differences compares two decoded YAML values. Each line is one change, so a reason for it excuses no other.
+// differences compares two decoded YAML values. Each line is one change, so an exception for it excuses no other.
 func differences(path string, was, is any) []string {
 	if reflect.DeepEqual(was, is) {
 		return nil

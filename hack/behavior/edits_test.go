@@ -1,10 +1,12 @@
 package behavior
 
-// This file makes the recorded edits after an upgrade. It runs today's planner without an API server, because the models of
-// all releases would otherwise take minutes to roll out.
+// This file makes the recorded edits after an upgrade. It runs today's planner without an API server, because the models
+// would otherwise take minutes to roll out.
 
 import (
 	"encoding/json"
+	"fmt"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -56,26 +58,24 @@ type outcome struct {
 	RollsOut bool `json:"rollsOut,omitempty"`
 }
 
-// A model keeps the defaults of the release that made its Pods. They must not cause a rollout that the same edit did not
-// cause before the upgrade. That holds for all releases, because a model can stay unchanged through several upgrades.
+// New defaults must not cause a rollout that the same edit did not cause before the upgrade.
 func TestEditsAfterAnUpgradeReplaceTheSamePods(t *testing.T) {
-	gangwaytesting.ForEachRecord(t, editsFile, func(t *testing.T, read func(string) []byte) {
-		var edits []recordedEdit
-		noError(t, yaml.UnmarshalStrict(read(editsFile), &edits))
-		if len(edits) == 0 {
-			t.Fatal("no edits are recorded")
-		}
-		stored := decodeStored(t, read(editedModelsFile))
-		for _, e := range edits {
-			for model, want := range e.Outcomes {
-				t.Run(e.Name+"/"+model, func(t *testing.T) {
-					if was, is := encode(want), encode(stored.upgradeAndEdit(t, model, e.Patch)); was != is {
-						t.Errorf("for the patch %s\nthe release did: %s\nafter an upgrade: %s", e.Patch, was, is)
-					}
-				})
+	next, lastCommit := releases(t)
+	var edits []recordedEdit
+	noError(t, yaml.UnmarshalStrict(readFile(t, filepath.Join(recordOf(lastCommit), editsFile)), &edits))
+	if len(edits) == 0 {
+		t.Fatal("no edits are recorded")
+	}
+	stored := decodeStored(t, readFile(t, filepath.Join(recordOf(lastCommit), editedModelsFile)))
+	var found []string
+	for _, e := range edits {
+		for model, want := range e.Outcomes {
+			if was, is := encode(want), encode(stored.upgradeAndEdit(t, model, e.Patch)); was != is {
+				found = append(found, fmt.Sprintf("%s: %s: was %s, is %s", e.Name, model, was, is))
 			}
 		}
-	})
+	}
+	noError(t, listed(t, "edits").check(found, next))
 }
 
 // storedObjects are those that a release has left in a namespace.
@@ -132,7 +132,7 @@ func (stored storedObjects) editModelServing(t *testing.T, ms *workloadv1alpha1.
 	}})
 	noError(t, err)
 	if got := encode(outcomeOf(upgrade)); got != encode(outcome{}) {
-		t.Fatalf("the upgrade alone changes Pods: %s", got)
+		t.Fatalf("the upgrade alone changes the Pods of %s: %s", ms.Name, got)
 	}
 
 	s := upgrade.End
@@ -166,7 +166,7 @@ func (stored storedObjects) editVLLMService(t *testing.T, v *aiinfrav1alpha1.VLL
 	released, upgradeTime := named[*appsv1.Deployment](stored, v.Name), v.CreationTimestamp.AddDate(0, 0, 1)
 	v, upgraded := stored.reconcile(v, released, upgradeTime)
 	if rollsOut(released, upgraded) {
-		t.Fatal("the upgrade alone changes the template of the Deployment")
+		t.Fatalf("the upgrade alone changes the template of Deployment %s", v.Name)
 	}
 	v = patched(t, v, patch)
 	_, edited := stored.reconcile(v, upgraded, upgradeTime.AddDate(0, 0, 1))

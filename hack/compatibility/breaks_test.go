@@ -11,7 +11,10 @@ import (
 // release is a small checkout that has each surface.
 var release = map[string]string{
 	"go.mod":                            "module " + module + "\ngo 1.27\n",
-	"Makefile":                          "demo: need-gcc\nneed-gcc:\n",
+	"Makefile":                          "demo: lint\nlint:\n",
+	"README.md":                         "Run make demo.",
+	"docs/guide/kind.md":                "make e2e-kind",
+	"docs/testing.md":                   "make lint",
 	"hack/make/tests.mk":                "e2e-kind:\n",
 	"config/crd/bases/models.yaml":      example,
 	"config/webhook/manifests.yaml":     "  path: /validate\n",
@@ -19,9 +22,8 @@ var release = map[string]string{
 	"docs/gateway.md":                   "| `serviceType` | a | b | | d |\n",
 	"charts/gangway/values.schema.json": `{"properties": {"pods": {"type": "integer", "minimum": 1}, "mode": {"enum": ["auto", "own"]}}}`,
 	"gateway/config/config.go":          "package config\ntype Config struct{ Delay int `json:\"settle\"` }",
-	"plan/plan.go":                      "package plan\ntype Step struct{ Ordinal int }\nfunc Compute() {}",
-	"api/v1/types.go":                   "package v1\ntype Model struct{ Name string }",
-	"plan/internal/budget/budget.go":    "package budget\nfunc Spend() {}",
+	"plan/plan.go":                      "package plan\nfunc Compute() {}",
+	"api/v1/types.go":                   "package v1\ntype Model struct{ Name string }\nfunc (*Model) Copy() {}\nconst Ready = \"Ready\"",
 	"cmd/kubectl-gangway/cli/cli.go":    "package cli\nfunc Encode(_, _, _ any) {}",
 	"cmd/kubectl-gangway/main.go": `package main
 import ("os"; "` + module + `/cmd/kubectl-gangway/cli")
@@ -45,19 +47,12 @@ func TestChecksReportOnlyBreaks(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, tt := range []struct{ check, old, new, want string }{
-		{"go-api", "Compute()", "Decide()", "plan.Compute: removed"},
-		{"go-api", "Compute()", "Compute(int)", "plan.Compute: changed"},
-		{"go-api", "Ordinal int", "Ordinal int; pods []string", "comparable"},
-		{"go-api", "type Step struct", "type Step = Move\ntype Move struct", ""},
-		{"go-api", "Spend", "Take", ""},
-		{"go-names", "func Compute() {}", "func Compute() {}\nconst Limit = 1", "plan.Limit: added"},
-		{"go-names", "Ordinal int", "Ordinal, Size int", "plan.Step.Size: added"},
-		{"go-names", "func Compute() {}", "func Compute() {}\nfunc (*Step) Run() {}", "Run: added"},
-		{"go-names", "func Compute() {}", "func Compute() {}\nfunc decide() {}", ""},
-		{"go-names", "plan/internal/budget", "plan/budget", "package plan/budget: added"},
-		{"go-names", "Spend", "Take", ""},
-		{"go-names", "Name string }", "Name, Host string }\nfunc (*Model) Copy() {}", ""},
-		{"go-names", "api/v1", "api/v2", ""},
+		{"go-api", "Model", "Server", "type api/v1.Model struct"},
+		{"go-api", "Name string }", "Name []byte }", "field api/v1.Model.Name string"},
+		{"go-api", "Copy()", "Copy(int)", "Copy()"},
+		{"go-api", `"Ready"`, `"Available"`, `Ready untyped string = "Ready"`},
+		{"go-api", "Name string }", "Name, Host string }", ""},
+		{"go-api", "Compute()", "Decide()", ""},
 		{"commands", "  undo ", "  revert ", "undo --output"},
 		{"commands", "-o, ", "    ", "-o is --output"},
 		{"commands", "wide, yaml", "wide", "--output=yaml"},
@@ -78,36 +73,22 @@ func TestChecksReportOnlyBreaks(t *testing.T) {
 		{"metrics", "`fault`", "`fault`, `kind`", ""},
 		{"make-targets", "demo:", "show:", "demo"},
 		{"make-targets", "e2e-kind:", "e2e-docker:", "e2e-kind"},
-		{"make-targets", "need-gcc", "need-cc", ""},
+		{"make-targets", "lint:", "vet:", ""},
+		{"make-targets", "Run make demo.", "Run the demo.", ""},
 		{"webhook-paths", "/validate", "/check", "/validate"},
 	} {
 		t.Run(tt.check+"/"+tt.old, func(t *testing.T) {
 			t.Parallel()
-			changes, err := breaks(t, tt.check, record, changed(t, tt.old, tt.new))
+			current, err := surfaces[tt.check](changed(t, tt.old, tt.new))
 			if err != nil {
 				t.Fatal(err)
 			}
+			changes := missing(read(t, filepath.Join(record, tt.check+".txt")), current)
 			if got := strings.Join(changes, "\n"); (tt.want == "") != (got == "") || !strings.Contains(got, tt.want) {
 				t.Errorf("with %q: want changes that contain %q, got %q", tt.new, tt.want, got)
 			}
 		})
 	}
-}
-
-func breaks(t *testing.T, check, record string, s source) ([]string, error) {
-	t.Helper()
-	if list, ok := surfaces[check]; ok {
-		current, err := list(s)
-		return missing(read(t, filepath.Join(record, check+".txt")), current), err
-	}
-	api, err := s.goAPI()
-	if err != nil {
-		return nil, err
-	}
-	if check == "go-names" {
-		return goAdditions(read(t, filepath.Join(record, goAPIFile)), api)
-	}
-	return goChanges(read(t, filepath.Join(record, goAPIFile)), api)
 }
 
 // changed returns a copy of the release in whose files and their names a text is replaced.

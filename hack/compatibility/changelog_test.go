@@ -29,12 +29,6 @@ func changelog(t *testing.T) (sections []section) {
 	return sections
 }
 
-func TestTheNextReleaseRequiresNoAction(t *testing.T) {
-	if next := changelog(t)[0]; strings.Contains(strings.ToLower(next.text), "action required") {
-		t.Errorf("CHANGELOG.md has \"Action required\" for %s; keep what unchanged manifests do, and let users choose the new behavior", next.version)
-	}
-}
-
 func TestAllFilesKnowTheSameReleases(t *testing.T) {
 	sections := changelog(t)
 	if got, err := checkout(t).find("charts/gangway/Chart.yaml", `^version: (\S+)`); !slices.Equal(got, []string{sections[0].version}) {

@@ -20,7 +20,6 @@ func (s source) find(file, pattern string) ([]string, error) {
 	return found, err
 }
 
-// makeTargets lists all targets except need-*, which are only prerequisites of others.
 func (s source) makeTargets() ([]string, error) {
 	included, err := fs.Glob(os.DirFS(string(s)), "hack/make/*.mk")
 	if err != nil {
@@ -34,7 +33,33 @@ func (s source) makeTargets() ([]string, error) {
 		}
 		targets = append(targets, strings.Fields(strings.Join(rules, " "))...)
 	}
-	return slices.DeleteFunc(targets, func(t string) bool { return strings.HasPrefix(t, "need-") }), nil
+	return targets, nil
+}
+
+// contributorPages describe the project's own tools, which can change freely.
+var contributorPages = []string{"docs/architecture.md", "docs/benchmarks.md", "docs/testing.md"}
+
+// documentedTargets keeps the make targets that the README or the manual tells users to run.
+func (s source) documentedTargets(targets []string) ([]string, error) {
+	pages := []string{"README.md"}
+	err := fs.WalkDir(os.DirFS(string(s)), "docs", func(file string, _ fs.DirEntry, err error) error {
+		if strings.HasSuffix(file, ".md") && !strings.Contains(file, "/.") && !slices.Contains(contributorPages, file) {
+			pages = append(pages, file)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	var shown []string
+	for _, page := range pages {
+		found, err := s.find(page, `\bmake ([a-z][a-z0-9-]*)`)
+		if err != nil {
+			return nil, err
+		}
+		shown = append(shown, found...)
+	}
+	return slices.DeleteFunc(targets, func(target string) bool { return !slices.Contains(shown, target) }), nil
 }
 
 // webhookPaths lists the paths that the webhook configurations of a release still call during an upgrade.

@@ -6,7 +6,6 @@ import (
 	"go/ast"
 	"go/constant"
 	"go/types"
-	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -40,9 +39,6 @@ func (s source) configuration() ([]string, error) {
 // pluginJSON lists the fields of all values that the packages of kubectl gangway pass to cli.Encode for -o json.
 func (s source) pluginJSON() ([]string, error) {
 	const plugin = "/cmd/kubectl-gangway"
-	if _, err := os.Stat(s.path(plugin)); err != nil {
-		return nil, err
-	}
 	loaded, err := s.load(packages.NeedSyntax|packages.NeedTypesInfo, "."+plugin+"/...")
 	if err != nil {
 		return nil, err

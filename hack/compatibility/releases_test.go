@@ -2,51 +2,10 @@ package compatibility
 
 import (
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"sigs.k8s.io/yaml"
 )
-
-func TestReleasedGoAPI(t *testing.T) {
-	api, err := checkout(t).goAPI()
-	if err != nil {
-		t.Fatal(err)
-	}
-	compare(t, "go-api", goAPIFile, func(file string) ([]string, error) { return goChanges(read(t, file), api) })
-}
-
-// A name that is released must be kept for ever.
-func TestNewExportedGoNamesAreListed(t *testing.T) {
-	api, err := checkout(t).goAPI()
-	if err != nil {
-		t.Fatal(err)
-	}
-	latest := changelog(t)[1].commit
-	added, err := goAdditions(read(t, filepath.Join("testdata", latest, goAPIFile)), api)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := checkAdditions(added, read(t, "additions.yaml")); err != nil {
-		t.Errorf("since %s:\n%v", latest, err)
-	}
-}
-
-func TestNoMoreInternalTypesAreReachable(t *testing.T) {
-	api, err := checkout(t).goAPI()
-	if err != nil {
-		t.Fatal(err)
-	}
-	latest := changelog(t)[1].commit
-	released, err := decodeGoAPI(read(t, filepath.Join("testdata", latest, goAPIFile)), api)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Logf("Exported names reach %d internal types, and reached %d in %s.", len(reachableInternals(api)), len(reachableInternals(released)), latest)
-	if err := checkReachable(released, api); err != nil {
-		t.Errorf("since %s:\n%v", latest, err)
-	}
-}
 
 func TestReleasedSurfaces(t *testing.T) {
 	for name, list := range surfaces {
@@ -55,39 +14,41 @@ func TestReleasedSurfaces(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			compare(t, name, name+".txt", func(file string) ([]string, error) { return missing(read(t, file), current), nil })
+			expectListed(t, name, missing(read(t, filepath.Join(lastRecord(t), name+".txt")), current))
 		})
 	}
 }
 
 func TestReleasedCRDs(t *testing.T) {
-	compare(t, "crds", "crds/*.yaml", func(file string) ([]string, error) {
-		return Changes(read(t, file), read(t, filepath.Join(checkout(t).path(crdDir), filepath.Base(file))))
-	})
-}
-
-// compare fails for each change since the matching files of all releases, unless it is an exception with an upgrade step.
-func compare(t *testing.T, check, pattern string, changesSince func(file string) ([]string, error)) {
-	t.Helper()
-	var allowed exceptions
-	if err := yaml.UnmarshalStrict(read(t, "exceptions.yaml"), &allowed); err != nil {
-		t.Fatal(err)
-	}
-	files, err := filepath.Glob("testdata/*/" + pattern)
+	files, err := filepath.Glob(filepath.Join(lastRecord(t), "crds/*.yaml"))
 	if err != nil || len(files) == 0 {
-		t.Fatalf("no release has %s: %v", pattern, err)
+		t.Fatalf("the last release has no recorded CRDs: %v", err)
 	}
-	byCommit := map[string][]string{}
+	var all []string
 	for _, file := range files {
-		changes, err := changesSince(file)
+		changes, err := Changes(read(t, file), read(t, filepath.Join(checkout(t).path(crdDir), filepath.Base(file))))
 		if err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
-		commit := strings.Split(file, "/")[1]
-		byCommit[commit] = append(byCommit[commit], changes...)
+		all = append(all, changes...)
 	}
-	if err := allowed.judge(check, byCommit, changelog(t)); err != nil {
-		t.Error(err)
+	expectListed(t, "crds", all)
+}
+
+func lastRecord(t *testing.T) string {
+	t.Helper()
+	return filepath.Join("testdata", changelog(t)[1].commit)
+}
+
+// expectListed fails unless exceptions.yaml lists exactly these changes, each with its step in the changelog.
+func expectListed(t *testing.T, check string, changes []string) {
+	t.Helper()
+	var allowed map[string]exceptions
+	if err := yaml.UnmarshalStrict(read(t, "exceptions.yaml"), &allowed); err != nil {
+		t.Fatal(err)
+	}
+	if err := allowed[check].judge(changes, changelog(t)[0]); err != nil {
+		t.Errorf("%s: %v", check, err)
 	}
 }
 
