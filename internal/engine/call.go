@@ -113,16 +113,27 @@ func (e *Engine) commandFor(c *corev1.Container) []string {
 
 // last returns the last occurrence of a flag with one of the names, which is the occurrence that takes effect. It also
 // matches abbreviations, because vLLM and SGLang accept any unambiguous prefix of a flag's name and reject ambiguous
-// ones. Therefore, do not use it for a flag whose name begins with the full name of another flag, unless matchesFlag
-// handles that case.
+// ones.
 func (c call) last(names ...string) (_ commandline.Flag, found bool) {
 	return c.arguments.Last(func(written string) bool { return matchesFlag(written, names) })
 }
 
 func matchesFlag(written string, names []string) bool {
-	// The part after a dot is a key of a JSON object, and cannot be abbreviated.
-	canBeShort := len(written) > len("--") && strings.HasPrefix(written, "--") && !strings.Contains(written, ".") && written != VLLMDataSizeFlag
-	return slices.ContainsFunc(names, func(name string) bool { return name == written || canBeShort && strings.HasPrefix(name, written) })
+	return slices.ContainsFunc(names, func(name string) bool { return name == written || abbreviates(written, name) })
+}
+
+// completeFlags are flags of their own, although a longer flag begins with the same name. The first two lines list all of
+// vLLM's, and the last line adds the flags of SGLang that begin a flag that Gangway reads.
+var completeFlags = []string{
+	"--async-scheduling", "--chat-template", ConfigFlag, VLLMDataSizeFlag, "--disable-lora", EnableAdaptersFlag, "--grpc", "--headless", "--model",
+	"--kv-cache-dtype", "--kv-cache-metrics", "--long-prefill-token-threshold", "--numa-bind", "--quantization", "--reasoning-parser", "--tokenizer", "--watermark",
+	"--device", "--speculative-draft-model",
+}
+
+func abbreviates(written, name string) bool {
+	isLongFlag := len(written) > len("--") && strings.HasPrefix(written, "--")
+	hasJSONKey := strings.Contains(written, ".")
+	return isLongFlag && strings.HasPrefix(name, written) && !hasJSONKey && !slices.Contains(completeFlags, written)
 }
 
 func (c call) value(names ...string) (value string, found bool) {

@@ -99,8 +99,7 @@ func (s *Server) Draft() (Draft, error) {
 
 func (s *Server) sglangDraft() (d Draft, err error) {
 	d.Model, _ = s.Value(sglangDraftFlag...)
-	// s.Value would mistake --speculative-draft-model, which names the draft model, for an abbreviation of this flag.
-	d.Revision, _ = s.Arguments().Value("--speculative-draft-model-revision")
+	d.Revision, _ = s.Value("--speculative-draft-model-revision")
 	d.MethodName, _ = s.Value(SGLangDraftMethodFlag)
 	d.Method = sglangDraftMethods[strings.ToUpper(d.MethodName)]
 	if d.Method == MethodEAGLE && d.Model == "" {

@@ -52,7 +52,7 @@ func (s *Server) AdapterRepositories() []string {
 // tokenizer. name is "" if there is none.
 func (s *Server) Tokenizer() (name, revision string) {
 	name, _ = s.Value(tokenizerFlag...)
-	revision, _ = s.Arguments().Value("--tokenizer-revision")
+	revision, _ = s.Value("--tokenizer-revision")
 	return name, revision
 }
 

@@ -31,7 +31,7 @@ var SGLang = &Engine{
 	// The timeout is longer than the default, because SGLang's /health endpoint generates a token.
 	ProbeTimeoutSeconds: 10,
 
-	ModelFlag:   []string{"--model-path"},
+	ModelFlag:   []string{"--model-path", "--model"},
 	NodesFlag:   []string{"--nnodes"},
 	RankFlag:    []string{"--node-rank"},
 	TensorFlag:  sglangTensorSize,

@@ -29,6 +29,10 @@ func TestTheJobAsksForTheFormatOfTheFlags(t *testing.T) {
 		"--load-format=mistral":    download.Mistral,
 		"--tokenizer_mode mistral --config_format mistral --load_format mistral": download.Mistral,
 		"--config-format hf --tokenizer-mode mistral":                            download.HuggingFace,
+		"--tokenizer-mode=hf --tokenizer=/tokenizer":                             download.HuggingFace,
+		"--config-format=mistral --config /etc/vllm.yaml":                        download.Mistral,
+		"--tokenizer hf":     download.Auto,
+		"--config-f mistral": download.Mistral,
 	} {
 		m := newModel(t)
 		m.setFlags(flags)
