@@ -68,6 +68,23 @@ func TestServeBehindSquid(t *testing.T) {
 	down.lacks(password)
 }
 
+func TestBothSpellingsOfNoProxyHaveAllHosts(t *testing.T) {
+	w := newWorld(t)
+	for flags, want := range map[string]string{
+		"--env=no_proxy=.corp.example":                         ".corp.example,localhost,",
+		"--env=no_proxy=.corp.example --env=NO_PROXY=.example": ".example,.corp.example,localhost,",
+		"--env=no_proxy=.example --env=NO_PROXY=.example":      ".example,localhost,",
+		"--env=no_proxy=":                          "localhost,",
+		"--env=no_proxy=* --env=NO_PROXY=.example": "*",
+	} {
+		args := append([]string{qwen, "--dry-run", "--proxy=http://proxy.example.com:3128"}, strings.Fields(flags)...)
+		v := variablesOf(w.serve(args...).succeeds().admitted())
+		if v["NO_PROXY"] != v["no_proxy"] || !strings.HasPrefix(v["NO_PROXY"], want) {
+			t.Errorf("%s: NO_PROXY is %q and no_proxy is %q, want both to begin with %q", flags, v["NO_PROXY"], v["no_proxy"], want)
+		}
+	}
+}
+
 func TestWhatBypassesTheProxy(t *testing.T) {
 	w := newWorld(t)
 	const proxy = "http://proxy.example.com:3128"

@@ -81,14 +81,20 @@ func (c *Choices) withProxyPassword(env []Variable) []Variable {
 	return env
 }
 
-// bypassProxy adds hosts to the user's NO_PROXY or no_proxy variable, and sets NO_PROXY if the user has not.
+// bypassProxy sets NO_PROXY to the user's hosts and the given ones. If the user has set no_proxy, it gets the same value,
+// because programs differ in which spelling they prefer.
 func (c *Choices) bypassProxy(hosts string) {
+	c.setEnv("NO_PROXY", "", "In-cluster traffic bypasses the proxy.")
+	own := slices.Compact([]string{c.envValue("NO_PROXY"), c.envValue("no_proxy")})
+	value := strings.Trim(strings.Trim(strings.Join(own, ","), ",")+","+hosts, ",")
+	if slices.Contains(own, "*") {
+		value = "*" // Most programs do not accept the wildcard in a list.
+	}
 	for i := range c.Env {
-		if v := &c.Env[i]; strings.EqualFold(v.Name, "NO_PROXY") && v.Value != "*" {
-			v.Value = strings.Trim(v.Value+","+hosts, ",")
+		if v := &c.Env[i]; strings.EqualFold(v.Name, "NO_PROXY") {
+			v.Value = value
 		}
 	}
-	c.setEnv("NO_PROXY", hosts, "In-cluster traffic bypasses the proxy.")
 }
 
 func (c *Choices) chooseAuthorities() {
