@@ -30,10 +30,16 @@ follow_download() {
   return 1
 }
 
+# Reads HF_HUB_OFFLINE as the Hugging Face client does.
+is_hub_offline() {
+  local value=${HF_HUB_OFFLINE-}
+  [[ ${value,,} =~ ^(1|on|true|yes)$ ]]
+}
+
 # Applies the manifest $2 of the model $1, and sets $offline if SmolLM2 cannot be had.
 deploy_with_weights() {
   local log=.cluster/logs/weights.log
-  if [[ ${HF_HUB_OFFLINE:-0} != 0 ]]; then
+  if is_hub_offline; then
     echo "HF_HUB_OFFLINE is set" >$log
   else
     say "A Job downloads SmolLM2-135M-Instruct from Hugging Face (271 MB). The Pod starts afterward, so no GPU sits idle. This demo uses the CPU."
@@ -53,7 +59,7 @@ deploy_with_serve() {
   # It names a commit, because the demo checks the answer. The second model finds the weights on the claim.
   local serve="kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --revision=12fd25f77366fa6b3b4b768ec3050bf629380bac \\
     -n ai-demo --cpu --tool-parser=hermes --claim=models --name=assistant --served-name=assistant --host=assistant.example.local --allow-unauthenticated --timeout=15m"
-  if [[ ${HF_HUB_OFFLINE:-0} != 0 ]]; then
+  if is_hub_offline; then
     echo "HF_HUB_OFFLINE is set" >$log
   else
     run kubectl -n ai-demo apply -f hack/demo/claim.yaml

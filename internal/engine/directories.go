@@ -98,7 +98,7 @@ func (d Directories) needsCacheVolume() bool {
 func (d Directories) hasOwnCache() bool {
 	movesHubCache := d.hasEnv("HF_HOME") || d.hasEnv("HF_HUB_CACHE") || d.hasEnv("XDG_CACHE_HOME")
 	usesDefaultHubCache := !IsPath(d.Model) && !movesHubCache
-	isModelInImage := usesDefaultHubCache && d.hasEnv("HF_HUB_OFFLINE")
+	isModelInImage := usesDefaultHubCache && mayBeOffline(d.Container)
 	hasOwnHome := d.hasEnv("HOME") || d.mounts("/root")
 	mountsCache := slices.ContainsFunc(d.Container.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.Contains(m.MountPath, "/.cache") })
 	return isModelInImage || hasOwnHome || mountsCache

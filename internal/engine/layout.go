@@ -2,7 +2,6 @@ package engine
 
 import (
 	"math"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -116,6 +115,7 @@ func (s *Server) HasUncountedDevices() bool {
 // ReachesOtherDevices reports whether the server can use devices that its container neither requests nor claims.
 func (s *Server) ReachesOtherDevices() bool {
 	c := s.Container()
-	return c.SecurityContext != nil && ptr.Deref(c.SecurityContext.Privileged, false) ||
-		slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == "NVIDIA_VISIBLE_DEVICES" || e.Name == "RAY_ADDRESS" })
+	isPrivileged := c.SecurityContext != nil && ptr.Deref(c.SecurityContext.Privileged, false)
+	own := commandline.Own(c)
+	return isPrivileged || showsDevices(own) || own.Variable("RAY_ADDRESS") != ""
 }

@@ -4,10 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	corev1 "k8s.io/api/core/v1"
-
-	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
 // These flags have the same names in vLLM and SGLang.
@@ -104,24 +100,6 @@ func (s *Server) Names() (names Names) {
 		names.Others = OthersRefused
 	}
 	return names
-}
-
-// mayTurnOn reports whether a boolean environment variable may be enabled for the server. Unlike TurnsOn, it also
-// considers the variables that Gangway adds to the template's Pods.
-func (s *Server) mayTurnOn(variable string) bool {
-	return isOn(s.Arguments().Variable(variable)) || TurnsOn(s.Container(), variable)
-}
-
-// TurnsOn reports whether a container may enable a boolean environment variable of an engine, either in its env or on
-// its command line.
-func TurnsOn(c *corev1.Container, variable string) bool {
-	hasVariable := mentions(c, []string{variable}) || slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == variable })
-	return hasVariable && isOn(commandline.Text(c).Variable(variable))
-}
-
-func isOn(value string) bool {
-	value = strings.TrimSpace(value)
-	return value != "" && value != "0" && !strings.EqualFold(value, "false")
 }
 
 // baseNames returns the names under which the base model is served, or nil if any of them is unknown. Without

@@ -62,6 +62,7 @@ func weightsMessages() []messageCase {
 		cases = append(cases, created("weights: "+weights, servingWithWeights(weights, "")))
 	}
 	for _, container := range []string{
+		`args: [$(MODEL_PATH), --tokenizer=a/b], env: [{name: HF_HUB_OFFLINE, value: "true"}]`,
 		"args: [Qwen/Qwen3-8B]", "args: [--model-path=Qwen/Qwen3-4B]", "args: [--model, $MODEL_PATH]",
 		"env: [{name: MODEL_PATH, value: /models}], volumeMounts: [{name: a, mountPath: /gangway/volume/}]",
 		`command: [sh, -c, "vllm serve $MODEL --revision v1"], env: [{name: MODEL, value: Qwen/Qwen3-8B}]`,

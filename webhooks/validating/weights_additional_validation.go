@@ -85,7 +85,7 @@ func offlineWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Comman
 func hubCacheWarnings(w *workloadv1alpha1.WeightsSpec, env []corev1.EnvVar, path *field.Path) []Warning {
 	var warnings []Warning
 	for i, v := range env {
-		isOnline := v.Name == "HF_HUB_OFFLINE" && v.ValueFrom == nil && !slices.Contains([]string{"1", "ON", "YES", "TRUE"}, strings.ToUpper(v.Value))
+		isOnline := v.Name == engine.OfflineVariable && v.ValueFrom == nil && !engine.IsOffline(v.Value)
 		if len(w.Additional) > 0 && (isOnline || v.Name == initcontainer.EnvHubCache) && len(warnings) < maxErrors {
 			warnings = append(warnings, warnWeightsHubCache.warn(path.Index(i), "remove your own %s", v.Name))
 		}

@@ -43,8 +43,8 @@ func weightsCommandWarnings(w *workloadv1alpha1.WeightsSpec, c *corev1.Container
 	if slices.ContainsFunc(arguments, shellModelPath.MatchString) && !slices.ContainsFunc(arguments, isShell) {
 		warnings = append(warnings, warnWeightsUnused.warn(path, "without a shell, $MODEL_PATH is not expanded: write it with parentheses"))
 	}
-	// A user who sets this variable explicitly is assumed to know what the container can load.
-	isOffline := !setsVariable(c, "HF_HUB_OFFLINE")
+	// Gangway turns offline mode on, unless the user sets the variable.
+	isOffline := !setsVariable(c, engine.OfflineVariable) || engine.IsOffline(commandline.Own(c).Variable(engine.OfflineVariable))
 	for _, command := range commandline.All(c) {
 		if len(warnings) >= maxErrors {
 			break

@@ -75,9 +75,11 @@ func TestLayoutsSuitTheDraft(t *testing.T) {
 	w.serveModel("org/odd", 1, "", "num_attention_heads: 18, num_key_value_heads: 2")
 	w.serveModel("org/huge", 700, "", "architectures: [LlamaForCausalLM], num_attention_heads: 64, num_nextn_predict_layers: 1")
 	w.wantOutputs(outputs{
-		qwen + " --gpus=4 -- --spec-model=org/odd --spec-tokens=3":  {"--tensor-parallel-size=2", notStarting},
-		"org/huge --engine=sglang":                                  {"--pipeline-parallel-size=2", "speculative"},
-		"org/huge --engine=sglang -- --speculative-algorithm=NEXTN": {"--tensor-parallel-size=16", "--pipeline-parallel-size"},
+		qwen + " --gpus=4 -- --spec-model=org/odd --spec-tokens=3":                                {"--tensor-parallel-size=2", notStarting},
+		"org/huge --engine=sglang":                                                                {"--pipeline-parallel-size=2", "speculative"},
+		"org/huge --engine=sglang --env=SGLANG_ENABLE_PP_SPEC=1 -- --speculative-algorithm=NEXTN": {"--pipeline-parallel-size=2", "--tensor-parallel-size=16"},
+		"org/huge --engine=sglang --env=SGLANG_ENABLE_PP_SPEC=0 -- --speculative-algorithm=NEXTN": {"--tensor-parallel-size=16", "--pipeline-parallel-size"},
+		"org/huge --engine=sglang -- --speculative-algorithm=NEXTN":                               {"--tensor-parallel-size=16", "--pipeline-parallel-size"},
 	})
 	w.wantErrors(map[string]string{
 		"org/huge --engine=sglang -- --speculative-algorithm=NEXTN --tp-size=8 --pp-size=2": "does not support pipeline parallelism with speculative decoding",
@@ -100,10 +102,11 @@ func TestSGLangUsesTheDraft(t *testing.T) {
 		path + shortEagle + " --speculative-algorithm=STANDALONE": {"set --speculative-algorithm=EAGLE3", "- --speculative-algorithm=EAGLE3"},
 	})
 	w.wantErrors(map[string]string{
-		"--env=" + longer + "=0 " + path + shortEagle:  "has a context window of 2048 tokens, but the model has 40960",
-		path + "meta-llama/Llama-3.2-1B-Instruct":      "has a vocabulary of 128256 tokens",
-		path + "Qwen/Qwen3-0.6B --lora-paths sql=/sql": "does not support LoRA adapters with the algorithm STANDALONE",
-		path + dflash + " --speculative-algo=MEDUSA":   `does not support the speculative method "MEDUSA"`,
+		"--env=" + longer + "=off " + path + shortEagle: "has a context window of 2048 tokens, but the model has 40960",
+		"--env=" + longer + "=0 " + path + shortEagle:   "has a context window of 2048 tokens, but the model has 40960",
+		path + "meta-llama/Llama-3.2-1B-Instruct":       "has a vocabulary of 128256 tokens",
+		path + "Qwen/Qwen3-0.6B --lora-paths sql=/sql":  "does not support LoRA adapters with the algorithm STANDALONE",
+		path + dflash + " --speculative-algo=MEDUSA":    `does not support the speculative method "MEDUSA"`,
 	})
 }
 

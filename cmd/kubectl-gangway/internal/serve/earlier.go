@@ -97,7 +97,7 @@ func additionalOf(ms *workloadv1alpha1.ModelServing) []workloadv1alpha1.Addition
 // keepEngineDownloads preserves the environment variables with which Gangway 0.6.0 let the engine download the
 // repositories that its flags name.
 func keepEngineDownloads(earlier, engine *corev1.Container) {
-	online := corev1.EnvVar{Name: manifest.OfflineVariable, Value: "0"}
+	online := corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"}
 	if i := slices.Index(earlier.Env, online); i >= 0 && !slices.Contains(engine.Env, online) {
 		engine.Env = slices.Insert(engine.Env, min(i, len(engine.Env)), online)
 	}

@@ -10,9 +10,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// OfflineVariable is the environment variable that keeps the engine from contacting the Hugging Face Hub.
-const OfflineVariable = "HF_HUB_OFFLINE"
-
 // countAdditionalFiles replaces c.Model with a copy whose FileBytes includes the additional repositories, such as a
 // draft model or adapters, that are downloaded with the weights.
 func (c *Choices) countAdditionalFiles() {
@@ -49,12 +46,12 @@ func (c *Choices) namesModelTwice() bool {
 // them. It adds notes about the drawbacks, and about a flag that would hide a downloaded draft model from the engine.
 func (c *Choices) provideAdditional() {
 	switch downloads := c.downloadsOfEngine(); {
-	case c.namesModelTwice() && !c.hasEnv(OfflineVariable):
-		c.setEnv(OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
+	case c.namesModelTwice() && !c.hasEnv(engine.OfflineVariable):
+		c.setEnv(engine.OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
 		c.note("your flags refer to the model by name, so the engine downloads it again at every startup, without a token; " +
 			"replace that name with $(MODEL_PATH), in single quotes")
-	case len(downloads) > 0 && !c.hasEnv(OfflineVariable):
-		c.setEnv(OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
+	case len(downloads) > 0 && !c.hasEnv(engine.OfflineVariable):
+		c.setEnv(engine.OfflineVariable, "0", "Lets the engine download the repositories that your flags refer to.")
 		if c.Source.IsOwn() { // For other sources, these are names that were not found on the Hugging Face Hub, and each already has a note.
 			c.note("the engine downloads %s at every startup, without a token, so it needs the Hugging Face Hub even after a crash; "+
 				"put a gated repository on a volume, and specify its path", words.Join(downloads))

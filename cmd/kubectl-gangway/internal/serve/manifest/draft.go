@@ -3,8 +3,6 @@ package manifest
 import (
 	"cmp"
 	"fmt"
-	"strconv"
-	"strings"
 
 	"github.com/gangway-serving/gangway/internal/engine"
 )
@@ -122,7 +120,7 @@ func (c *Choices) extendDraftContext() error {
 		return nil
 	}
 	c.setEnv(longerContextVariable, "1", fmt.Sprintf("The draft model states a context window of only %d tokens.", d.Shape.SGLangContext))
-	if isOn, err := strconv.ParseBool(strings.ToLower(c.envValue(longerContextVariable))); err == nil && !isOn && served > 0 {
+	if !engine.IsOn(c.envValue(longerContextVariable)) && served > 0 {
 		return c.rejectOrNote(fmt.Sprintf("the draft model %s has a context window of %d tokens, but the model has %d", d.Model, d.Shape.SGLangContext, served),
 			fmt.Sprintf("remove --env=%s, or add --context-length=%d", longerContextVariable, d.Shape.SGLangContext))
 	}

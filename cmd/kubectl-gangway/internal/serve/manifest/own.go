@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/weightsurl"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/images"
 )
 
@@ -75,7 +76,7 @@ func (c *Choices) chooseOwnWeights(cluster Cluster) error {
 	// symbolic links that leave the directory, as in Hugging Face's cache, would break.
 	c.Volumes = append(c.Volumes, volume)
 	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{path.Join(weightsPath, c.Source.Folder)}})
-	c.setEnv(OfflineVariable, "1", "Stops the engine from looking for missing files on the Hugging Face Hub.")
+	c.setEnv(engine.OfflineVariable, "1", "Stops the engine from looking for missing files on the Hugging Face Hub.")
 	return c.fitClaimModes(cluster.ClaimModes)
 }
 

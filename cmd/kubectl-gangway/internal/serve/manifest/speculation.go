@@ -173,7 +173,7 @@ func (c *Choices) checkDraftFlags(flags engine.Draft, settings sizing.Settings) 
 // speculationRefusesPipeline reports whether speculative decoding rules out pipeline parallelism, which happens only
 // with SGLang. It mirrors SGLang's check_pipeline_parallel_compat.
 func (c *Choices) speculationRefusesPipeline() bool {
-	isExempt := c.userFlagValue(engine.SGLangModeFlag) == string(engine.Prefill) || c.hasEnv("SGLANG_ENABLE_PP_SPEC")
+	isExempt := c.userFlagValue(engine.SGLangModeFlag) == string(engine.Prefill) || engine.IsOn(c.envValue("SGLANG_ENABLE_PP_SPEC"))
 	return !c.isVLLM() && c.speculation().Method != "" && !isExempt
 }
 
