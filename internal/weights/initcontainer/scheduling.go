@@ -5,8 +5,11 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // RequestDiskSpace makes a Pod request ephemeral storage for weights of the given size. It does nothing if the Pod has
@@ -59,11 +62,13 @@ func PreferNodes(pod *corev1.PodSpec, nodes []string) {
 	terms := &pod.Affinity.NodeAffinity.PreferredDuringSchedulingIgnoredDuringExecution
 	weight := weightBelow(*terms)
 	for _, node := range nodes {
-		isNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
-		*terms = append(*terms, corev1.PreferredSchedulingTerm{
-			Weight: weight, Preference: corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{isNode}},
-		})
+		*terms = append(*terms, preferenceFor(node, weight))
 	}
+}
+
+func preferenceFor(node string, weight int32) corev1.PreferredSchedulingTerm {
+	isNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
+	return corev1.PreferredSchedulingTerm{Weight: weight, Preference: corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{isNode}}}
 }
 
 // weightBelow returns a high node affinity weight that still lets the user's own preferences take precedence. A low
@@ -76,17 +81,16 @@ func weightBelow(own []corev1.PreferredSchedulingTerm) int32 {
 	return weight
 }
 
-// RemovePreference removes the node affinity that PreferNodes added, so that the Pod can be used as a template. It
-// recognizes those terms by their form, so it also removes a user's preferred term that has only a single matchFields
-// requirement.
-func RemovePreference(pod *corev1.PodSpec) {
-	if Of(pod) == nil || pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
+// RemovePreference removes the node affinity that PreferNodes added, so that the Pod can be used as a template. Those
+// terms come last, and their weight follows from the user's terms before them. A user's term can look the same, so the
+// terms that the present template has are always kept.
+func RemovePreference(pod, template *corev1.PodSpec) {
+	isOnNode := slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == weightsmount.ClaimVolume && v.HostPath != nil })
+	if Of(pod) == nil || !isOnNode || len(preferences(pod)) == 0 {
 		return
 	}
+	terms := withoutAdded(preferences(pod), preferences(template))
 	nodes := pod.Affinity.NodeAffinity
-	terms := slices.DeleteFunc(nodes.PreferredDuringSchedulingIgnoredDuringExecution, func(t corev1.PreferredSchedulingTerm) bool {
-		return len(t.Preference.MatchFields) == 1 && len(t.Preference.MatchExpressions) == 0
-	})
 	nodes.PreferredDuringSchedulingIgnoredDuringExecution = terms
 	if len(terms) == 0 && nodes.RequiredDuringSchedulingIgnoredDuringExecution == nil {
 		pod.Affinity.NodeAffinity = nil
@@ -94,4 +98,27 @@ func RemovePreference(pod *corev1.PodSpec) {
 	if *pod.Affinity == (corev1.Affinity{}) {
 		pod.Affinity = nil
 	}
+}
+
+func withoutAdded(terms, ofTemplate []corev1.PreferredSchedulingTerm) []corev1.PreferredSchedulingTerm {
+	for end := range terms {
+		weight := weightBelow(terms[:end])
+		isUsers := func(t corev1.PreferredSchedulingTerm) bool {
+			equals := func(other corev1.PreferredSchedulingTerm) bool { return equality.Semantic.DeepEqual(t, other) }
+			fields := t.Preference.MatchFields
+			looksAdded := len(fields) == 1 && len(fields[0].Values) == 1 && equals(preferenceFor(fields[0].Values[0], weight))
+			return !looksAdded || slices.ContainsFunc(ofTemplate, equals)
+		}
+		if !slices.ContainsFunc(terms[end:], isUsers) {
+			return terms[:end]
+		}
+	}
+	return terms
+}
+
+func preferences(pod *corev1.PodSpec) []corev1.PreferredSchedulingTerm {
+	if pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
+		return nil
+	}
+	return pod.Affinity.NodeAffinity.PreferredDuringSchedulingIgnoredDuringExecution
 }

@@ -53,7 +53,7 @@ func removeAssigned(spec, like *corev1.PodSpec, group string) {
 		spec.Hostname, spec.Subdomain = "", "" // The headless-service plugin has set these fields.
 	}
 	spec.Priority, spec.PreemptionPolicy, spec.Overhead, spec.EphemeralContainers = nil, nil, nil, nil
-	initcontainer.RemovePreference(spec)
+	initcontainer.RemovePreference(spec, like)
 	const tokenVolume = "kube-api-access-"
 	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v corev1.Volume) bool { return strings.HasPrefix(v.Name, tokenVolume) })
 	eachContainer(spec, func(c *corev1.Container) {
