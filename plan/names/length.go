@@ -26,39 +26,45 @@ type Length struct {
 
 // Longest returns the longest name that Gangway would generate for a ModelServing. It includes surge ordinals, and
 // treats 0 replicas as 1, so that scaling up from 0 does not fail.
-func Longest(ms *workloadv1alpha1.ModelServing) Length {
-	group := Group(ms.Name, highestGroup(&ms.Spec))
-	longest := Length{Name: group}
+func Longest(ms *workloadv1alpha1.ModelServing) Length { return longest(ms, 1) }
+
+// LongestReplacement is like Longest after every ServingGroup and role replica has been replaced. Pods that are stuck
+// terminating keep their names, so each replacement needs a new ordinal, even without maxSurge.
+func LongestReplacement(ms *workloadv1alpha1.ModelServing) Length { return longest(ms, 2) }
+
+func longest(ms *workloadv1alpha1.ModelServing, ordinalsPerUnit int) Length {
+	group := Group(ms.Name, ordinalsPerUnit*mostGroups(&ms.Spec)-1)
+	l := Length{Name: group}
 	for i := range ms.Spec.Template.Roles {
 		r := &ms.Spec.Template.Roles[i]
-		replica := highestOrdinal(r.Replicas, nil)
+		replicas := mostUnits(r.Replicas, nil)
 		if s := ms.Spec.RolloutStrategy; s != nil && s.Type == workloadv1alpha1.RoleRollingUpdate {
-			replica = highestOrdinal(r.Replicas, r.MaxSurge)
+			replicas = mostUnits(r.Replicas, r.MaxSurge)
 		}
-		name := Pod(group, RoleReplica(r.Name, replica), max(int(r.WorkerReplicas), 0))
-		if len(name) > len(longest.Name) {
-			longest = Length{Name: name, Role: r.Name}
+		name := Pod(group, RoleReplica(r.Name, ordinalsPerUnit*replicas-1), max(int(r.WorkerReplicas), 0))
+		if len(name) > len(l.Name) {
+			l = Length{Name: name, Role: r.Name}
 		}
 	}
-	longest.Excess = max(len(longest.Name)-MaxLength, 0)
-	return longest
+	l.Excess = max(len(l.Name)-MaxLength, 0)
+	return l
 }
 
-// highestGroup returns the highest ordinal of a ServingGroup, surge groups included.
-func highestGroup(spec *workloadv1alpha1.ModelServingSpec) int {
+// mostGroups returns the highest number of ServingGroups, surge groups included.
+func mostGroups(spec *workloadv1alpha1.ModelServingSpec) int {
 	var surge *intstr.IntOrString
 	if s := spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil {
 		surge = s.RollingUpdateConfiguration.MaxSurge
 	}
-	return highestOrdinal(spec.Replicas, surge)
+	return mostUnits(spec.Replicas, surge)
 }
 
-func highestOrdinal(wanted *int32, surge *intstr.IntOrString) int {
+func mostUnits(wanted *int32, surge *intstr.IntOrString) int {
 	replicas := max(int(ptr.Deref(wanted, 1)), 1)
 	extra, err := intstr.GetScaledValueFromIntOrPercent(ptr.To(ptr.Deref(surge, intstr.IntOrString{})), replicas, true)
 	if err != nil {
 		// Another check reports malformed values.
 		extra = 0
 	}
-	return replicas + max(extra, 0) - 1
+	return replicas + max(extra, 0)
 }

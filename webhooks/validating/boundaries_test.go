@@ -61,6 +61,10 @@ func TestLimits(t *testing.T) {
 			"name-length metadata.name",
 		},
 		{
+			"ordinals of replacements", valid(strings.Repeat("a", 49)).Replicas(5).Obj(), valid(strings.Repeat("a", 49)).Replicas(6).Obj(),
+			"replacement-name-length metadata.name",
+		},
+		{
 			"length of a role name", role(strings.Repeat("a", 12)), role(strings.Repeat("a", 13)),
 			"role-name spec.template.roles[0].name",
 		},

@@ -51,6 +51,7 @@ func modelServingMessages() []messageCase {
 	return []messageCase{
 		created("a name with dots that starts with a digit", valid("3.1-llama").Obj()),
 		created("a name of 50 characters", valid(strings.Repeat("a", 50)).Obj()),
+		created("a name that leaves no space for replacements", valid(strings.Repeat("a", 49)).Replicas(10).Obj()),
 		created("a queue that cannot exist, and an empty scheduler name", with(func(w *ModelServingWrapper) {
 			w.Annotations = map[string]string{"scheduling.volcano.sh/queue-name": "Team A"}
 			w.Spec.SchedulerName = ""

@@ -25,6 +25,13 @@ var (
 		Example:     "a 55-character name with a 12-character role name",
 		Fix:         "shorten the name, or the name of the role, by the number of characters in the message",
 	})
+	// The scale subresource does not apply this rule, because more replicas are better than a refused autoscaler.
+	ruleReplacementNameLength = newRule(Rule{
+		ID: "replacement-name-length", Effect: Rejects, Field: "metadata.name",
+		Requirement: "Pod names must stay within 63 characters when replicas that cannot stop are replaced under new ordinals",
+		Example:     "10 replicas whose Pod names have 63 characters",
+		Fix:         ruleNameLength.Fix,
+	})
 )
 
 func validateNames(ms *workloadv1alpha1.ModelServing) field.ErrorList {
@@ -36,8 +43,12 @@ func validateNames(ms *workloadv1alpha1.ModelServing) field.ErrorList {
 	if !isDNS1035Shaped(ms.Name) {
 		errs = append(errs, ruleName.invalid(path, ms.Name, "rename it, for example to %q", dns1035From(ms.Name)))
 	}
-	if l := names.Longest(ms); l.Excess > 0 {
-		errs = append(errs, ruleNameLength.invalid(path, ms.Name, "%s", shorten(l)))
+	usual, replaced := names.Longest(ms), names.LongestReplacement(ms)
+	if usual.Excess > 0 {
+		errs = append(errs, ruleNameLength.invalid(path, ms.Name, "%s", shorten(usual)))
+	}
+	if replaced.Excess > usual.Excess {
+		errs = append(errs, ruleReplacementNameLength.invalid(path, ms.Name, "%s", shorten(replaced)))
 	}
 	return errs
 }

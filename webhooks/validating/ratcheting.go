@@ -52,6 +52,9 @@ func errorKey(err *field.Error, normalize pathNormalizer) string {
 	if err.Origin == ruleEvictionRole.ID {
 		return err.Origin + err.Field // Ignore the message, which lists the other roles and may change with them.
 	}
+	if err.Origin == ruleReplacementNameLength.ID {
+		return err.Origin // The message has the highest ordinals, but a model that lacks the space must still be able to scale.
+	}
 	if err.Origin == ruleCoordinationRole.ID {
 		return fmt.Sprint(err.Origin, err.BadValue) // This message also lists the other roles.
 	}

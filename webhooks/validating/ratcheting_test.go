@@ -1,6 +1,7 @@
 package validating_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -21,6 +22,18 @@ func invalidOld() *ModelServingWrapper {
 		MinRoleReplicas("prefill", 5).MinRoleReplicas("decode", 1).
 		Role(MakeRole("decode").Replicas(2).Workers(1).Image("registry.example/LLM:1").Port(8000).Obj()).
 		GatewayRef("llm", "http", "llm.example.com")
+}
+
+func TestAStoredModelWithoutSpaceForReplacementsCanScale(t *testing.T) {
+	stored := func(replicas int32) *workloadv1alpha1.ModelServing {
+		return valid(strings.Repeat("a", 49)).Replicas(replicas).Obj()
+	}
+	for _, replicas := range []int32{6, 8, 10} {
+		errs, warnings := validating.ModelServingUpdate(stored(replicas), stored(8), installed)
+		expectResult(t, errs, warnings, nil, []string{"replacement-name-length metadata.name"})
+	}
+	errs, warnings := validating.ModelServingUpdate(stored(11), stored(8), installed)
+	expectResult(t, errs, warnings, []string{"name-length metadata.name"}, nil)
 }
 
 func TestModelServingUpdate(t *testing.T) {

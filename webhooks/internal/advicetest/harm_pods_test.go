@@ -10,6 +10,7 @@ import (
 	"github.com/distribution/reference"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
@@ -57,6 +58,32 @@ func plannerRefuses(w *world) error {
 func apiServerRefuses(w *world) error {
 	for _, obj := range w.deploy("model").objects() {
 		if err := w.dryRun(obj).err; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stuckPodsAreNotReplaced leaves all Pods terminating, as a broken node does, and sends the Services of their replacements.
+func stuckPodsAreNotReplaced(w *world) error {
+	d := w.deploy("model")
+	s := d.forecast.End
+	s.Pods, s.Nodes = nil, map[string]*corev1.Node{"broken": {}}
+	for _, pod := range d.pods {
+		stuck := pod.DeepCopy()
+		stuck.Spec.NodeName = "broken"
+		stuck.DeletionTimestamp, stuck.DeletionGracePeriodSeconds = &metav1.Time{Time: d.now}, new(int64(30))
+		s.Pods = append(s.Pods, stuck)
+	}
+	for range 3 {
+		s = carryOutWithoutKubelet(s, d.now.Add(day))
+	}
+	replacements := slices.DeleteFunc(s.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil })
+	if len(replacements) != len(d.pods) {
+		return fmt.Errorf("%d of %d Pods are replaced", len(replacements), len(d.pods))
+	}
+	for _, service := range s.Services {
+		if err := w.dryRun(service).err; err != nil {
 			return err
 		}
 	}

@@ -128,6 +128,8 @@ func carryOutWithoutKubelet(s state.Snapshot, now time.Time) state.Snapshot {
 		switch obj := a.Object.(type) {
 		case *corev1.Pod:
 			s.Pods = written(s.Pods, a.Verb, obj)
+		case *corev1.Service:
+			s.Services = written(s.Services, a.Verb, obj)
 		case *appsv1.ControllerRevision:
 			s.Revisions = written(s.Revisions, a.Verb, obj)
 		}

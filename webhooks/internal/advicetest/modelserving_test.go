@@ -38,6 +38,10 @@ var modelServingEntries = []entry{
 		advice: ways{`remove 1 character from this name`: nameOf(50), `or from the role's name "server"`: `role.name: serve`},
 	},
 	{
+		rule: "replacement-name-length", given: given(modelServing, withWorkers, worker, nameOf(50), defaultScheduler, `spec.replicas: 6`), harm: stuckPodsAreNotReplaced, because: "63",
+		advice: ways{`remove 1 character from this name`: nameOf(49), `or from the role's name "server"`: `role.name: serve`},
+	},
+	{
 		rule: "scale-name-length", given: given(modelServing, withWorkers, worker, nameOf(50)), update: `cluster.scales: true, spec.replicas: 11`, harm: doesNotRun, because: "63",
 		advice: ways{`use at most 10 replicas`: `spec.replicas: 10`},
 	},
