@@ -53,7 +53,7 @@ race-build: need-gcc ## Compile the packages of unit-race, without linking them
 	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(call packages,concurrent) >/dev/null
 
 # Go's test cache does not notice changes of the files that the tests in hack read in another module.
-compatibility: need-git ## Compare the Go API, CRDs, flags, metrics and other surfaces with the records of all releases
+compatibility: need-git ## Compare the CRDs, flags, metrics and other interfaces with the record of the last release
 	cd hack/compatibility && $(GOTEST) -count=1 ./...
 
 unit-hack: compatibility need-git ## After compatibility: test the chart and the image
