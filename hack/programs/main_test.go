@@ -144,11 +144,10 @@ func TestNewestKubernetesIsThatOfGangwaysLibraries(t *testing.T) {
 }
 
 // A package that Gangway and the programs of the cluster use is compiled once only if its module has the
-// same version for all of them. Volcano does not compile with the newest Kubernetes and Prometheus clients, and it
-// needs the API types of its own release.
+// same version for all of them. Volcano does not compile with the newest Kubernetes and Prometheus clients.
 func TestClusterModulesHaveGangwaysVersions(t *testing.T) {
 	gangway := versions(t, "../../go.mod")
-	olderInVolcano := []string{"k8s.io/", "sigs.k8s.io/controller-runtime", "github.com/prometheus/client_golang", "volcano.sh/apis"}
+	olderInVolcano := []string{"k8s.io/", "sigs.k8s.io/controller-runtime", "github.com/prometheus/client_golang"}
 	for module, except := range map[string][]string{"cluster": nil, "cert-manager": nil, "../chart": nil, "volcano": olderInVolcano} {
 		shared := 0
 		for path, version := range versions(t, "../tools/"+module+"/go.mod") {
