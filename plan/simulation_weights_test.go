@@ -103,7 +103,7 @@ func (sim *simulation) observeWeights(s *state.Snapshot) {
 		case job.Name == weightsjob.Name(s.ModelServing):
 			s.Weights.Job, s.Weights.JobPod = job, pod
 		case controlledBy(job, s.ModelServing.UID):
-			s.Weights.SetNodeJobs(append(s.Weights.NodeJobs(), weightsjob.Observed{Job: job, JobPod: pod}))
+			s.Weights.NodeJobs = append(s.Weights.NodeJobs, weightsjob.Observed{Job: job, JobPod: pod})
 		}
 	}
 }

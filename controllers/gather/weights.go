@@ -96,7 +96,7 @@ func readJobs(ctx context.Context, from client.Reader, model client.Object, with
 		if pod := newestPodOf(job, pointers(pods.Items)); job.Name == weightsjob.Name(model) {
 			o.Job, o.JobPod = job, pod
 		} else {
-			o.SetNodeJobs(append(o.NodeJobs(), weightsjob.Observed{Job: job, JobPod: pod}))
+			o.NodeJobs = append(o.NodeJobs, weightsjob.Observed{Job: job, JobPod: pod})
 		}
 	}
 	return o, nil
@@ -121,8 +121,8 @@ func readLogs(ctx context.Context, logs logReader, o *weightsjob.Observed, pods 
 	isRunning := func(node weightsjob.Observed) bool {
 		return node.JobPod != nil && node.JobPod.Status.Phase == corev1.PodRunning
 	}
-	if i := slices.IndexFunc(o.NodeJobs(), isRunning); i >= 0 {
-		o.NodeJobs()[i].Log = logs.LogTail(ctx, o.NodeJobs()[i].JobPod)
+	if i := slices.IndexFunc(o.NodeJobs, isRunning); i >= 0 {
+		o.NodeJobs[i].Log = logs.LogTail(ctx, o.NodeJobs[i].JobPod)
 	}
 	if pod := initcontainer.FirstRunning(pods); pod != nil {
 		o.PodLog = logs.LogTail(ctx, pod)

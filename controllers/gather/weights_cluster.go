@@ -65,8 +65,7 @@ func (r weightsReader) addNodes(ctx context.Context, o *weightsjob.Observed, spe
 	if err != nil {
 		log.FromContext(ctx).V(1).Info("The DRA devices for a download cannot be read", "error", err)
 	}
-	o.SetNodes(r.readNodes(ctx, dra, budget))
-	o.PerNode.DRA = dra
+	o.Nodes, o.DRA = r.readNodes(ctx, dra, budget), dra
 }
 
 // readNodes returns all Nodes. For Nodes with GPUs, it also reads the Pods that run on them. The budget argument is the

@@ -27,11 +27,11 @@ func (x *explanation) missingWeights(kind, name string, conditions []metav1.Cond
 	} else if c.Reason == workloadv1alpha1.ReasonWaitingForQuota {
 		f.State = "the download of its weights is waiting for Kueue"
 		f.Next = []Step{{WaitsFor: "Kueue to admit the Job"}}
-	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs()) == 0 && weights.IsFailureOfJob(c.Reason) {
+	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs) == 0 && weights.IsFailureOfJob(c.Reason) {
 		f.Advice = fmt.Sprintf("check the download log: kubectl logs -n %s %s", pod.Namespace, pod.Name)
 	}
 	var pods []*corev1.Pod
-	for _, job := range append([]weightsjob.Observed{observed}, observed.NodeJobs()...) {
+	for _, job := range append([]weightsjob.Observed{observed}, observed.NodeJobs...) {
 		if job.JobPod != nil {
 			pods = append(pods, job.JobPod)
 		}

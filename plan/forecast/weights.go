@@ -10,7 +10,7 @@ import (
 
 func (c *cluster) writeJob(verb action.Verb, job *batchv1.Job) {
 	if job.Name != weightsjob.Name(c.modelServing) {
-		c.observed.Weights.SetNodeJobs(nil) // A forecast assumes that the per-node download Jobs finish immediately.
+		c.observed.Weights.NodeJobs = nil // A forecast assumes that the per-node download Jobs finish immediately.
 		return
 	}
 	c.observed.Weights.Job = nil
@@ -28,7 +28,7 @@ func (s *simulation) finishDownload(status *workloadv1alpha1.ModelServingStatus)
 	}
 	// Remove the download's Pod and the per-node Jobs, or the planner would keep polling their progress.
 	s.observed.Weights.JobPod = nil
-	s.observed.Weights.SetNodeJobs(nil)
+	s.observed.Weights.NodeJobs = nil
 	records, pending := weightsjob.AssumeComplete(status.Weights, status.Conditions)
 	if pending != "" {
 		status.Weights, s.Download = records, pending

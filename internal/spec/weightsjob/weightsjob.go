@@ -12,6 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
 const (
@@ -53,9 +55,13 @@ type Observed struct {
 	Claim *corev1.PersistentVolumeClaim
 	// Log is the tail of JobPod's log while the Pod runs, if the log could be read.
 	Log string
-	// PerNode holds the state of per-node downloads, and can be nil. It is a pointer because Observed must stay
-	// comparable: the snapshot types in Gangway's released Go API contain an Observed.
-	PerNode *PerNode
+	// NodeJobs holds the state of each per-node download, with its Job, JobPod and Log set.
+	NodeJobs []Observed
+	// Nodes are the cluster's nodes. They are read only when a download Job is about to be created and a node has to be
+	// chosen for it.
+	Nodes []Node
+	// DRA describes the Nodes' DRA devices and the claims that hold them. It can be nil.
+	DRA *capacity.DRA
 	// PodLog is the tail of the init container's log, from the Pod that initcontainer.FirstRunning returns.
 	PodLog string
 	// Warning is the latest warning Event about JobPod, or else about Job, while the download is late to start.

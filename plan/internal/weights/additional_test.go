@@ -86,7 +86,7 @@ func TestNodesThatServeGetADraftFirst(t *testing.T) {
 	m.exit(report)
 	out, _ := m.passOnNodes()
 	want(t, "", out.Commit)
-	wantRevisions(t, m.NodeJobs()[0], first, second)
+	wantRevisions(t, m.NodeJobs[0], first, second)
 	m.exitOnNode(0, report)
 	out, _ = m.passOnNodes()
 	want(t, draftAtSecond, out.Choice.Additional)

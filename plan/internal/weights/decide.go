@@ -181,7 +181,7 @@ func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (cur
 // cleanUp deletes the download Jobs of a model that no longer has spec.weights. The recorded commits are kept for a
 // rollback.
 func cleanUp(in *Input) Output {
-	if in.Job != nil || len(in.NodeJobs()) > 0 {
+	if in.Job != nil || len(in.NodeJobs) > 0 {
 		// Keep all records until the Jobs are gone, because Jobs are looked up only for a model that has weights or
 		// records.
 		return Output{Records: in.Records, Actions: append(deleteJob(in.Job), deleteNodeJobs(in, nil)...)}

@@ -87,7 +87,7 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 // depends on the state of the cluster.
 func settingsHash(in *Input) string {
 	settings := *in
-	settings.Claim, settings.PerNode = nil, nil
+	settings.Claim, settings.NodeJobs, settings.Nodes, settings.DRA = nil, nil, nil, nil
 	return hash(jobTemplate(&settings, form{size: ofEngine, asEngine: true}))
 }
 

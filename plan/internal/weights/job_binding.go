@@ -20,11 +20,11 @@ import (
 // nodesForEngine returns the host names of the nodes that have capacity for the engine now. If there are none, it returns the nodes
 // that would be large enough if they were empty.
 func nodesForEngine(in *Input) []string {
-	if len(in.Nodes()) == 0 {
+	if len(in.Nodes) == 0 {
 		return nil
 	}
-	cluster, withKnownPods := &capacity.Cluster{DRA: in.PerNode.DRA}, map[*corev1.Node]bool{}
-	for _, node := range in.Nodes() {
+	cluster, withKnownPods := &capacity.Cluster{DRA: in.DRA}, map[*corev1.Node]bool{}
+	for _, node := range in.Nodes {
 		if node.Labels[corev1.LabelHostname] != "" {
 			cluster.Nodes, withKnownPods[node.Node] = append(cluster.Nodes, capacity.NewNode(node.Node, node.Pods)), node.KnowsPods
 		}

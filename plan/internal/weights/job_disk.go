@@ -31,7 +31,7 @@ func avoidSmallDisks(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	}
 	affinity := nodeaffinity.GetRequiredNodeAffinity(&corev1.Pod{Spec: *pod})
 	var selectsSmall, selectsLarge bool
-	for _, node := range in.Nodes() {
+	for _, node := range in.Nodes {
 		isSelected, _ := affinity.Match(node.Node) // An invalid selector selects nothing.
 		if isSelected && isOpenTo(node.Node, pod.Tolerations) {
 			_, isSmall := slices.BinarySearch(small, node.Labels[corev1.LabelHostname])
@@ -62,7 +62,7 @@ func smallHosts(in *Input) (hosts []string) {
 		return nil
 	}
 	needed := float64(images.Find(jobImage(in)).DiskBytes)
-	for _, node := range in.Nodes() {
+	for _, node := range in.Nodes {
 		host, diskBytes := node.Labels[corev1.LabelHostname], images.DiskCapacity(node.Node)
 		if host != "" && diskBytes > 0 && diskBytes < needed {
 			hosts = append(hosts, host)

@@ -27,7 +27,7 @@ func besideASystemNode(t *testing.T, others ...weightsjob.Node) *model {
 	m.Pod.Spec = corev1.PodSpec{Containers: []corev1.Container{{
 		Name: "vllm", Image: images.VLLM.Name, Resources: corev1.ResourceRequirements{Limits: corev1.ResourceList{nvidiaGPU: resource.MustParse("1")}},
 	}}}
-	m.SetNodes(append(others, nodeWithDisk("system", "17Gi", "0")))
+	m.Nodes = append(others, nodeWithDisk("system", "17Gi", "0"))
 	return m
 }
 
@@ -38,7 +38,7 @@ func (m *model) wantPlacement(gpus int64, nodes ...string) {
 	pod := &corev1.Pod{Spec: m.Job.Spec.Template.Spec}
 	requested := pod.Spec.Containers[0].Resources.Limits[nvidiaGPU]
 	var got []string
-	for _, node := range m.Nodes() {
+	for _, node := range m.Nodes {
 		isSelected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node.Node)
 		if isSelected && requested.Cmp(node.Status.Allocatable[nvidiaGPU]) <= 0 {
 			got = append(got, node.Name)
@@ -47,7 +47,7 @@ func (m *model) wantPlacement(gpus int64, nodes ...string) {
 	want(m.t, nodes, got)
 	want(m.t, gpus, requested.Value())
 	// The nodes are read only while a Job is due.
-	m.SetNodes(nil)
+	m.Nodes = nil
 	m.pass("", ReasonDownloading)
 }
 

@@ -68,14 +68,14 @@ func TestAClaimIsBoundOnlyWhereTheEngineCanRun(t *testing.T) {
 		m := newModel(t)
 		m.withUnboundClaim(corev1.ReadWriteOnce)
 		m.Spec.JobPod = &workloadv1alpha1.WeightsJobPod{NodeSelector: map[string]string{"pool": "cpu"}}
-		m.SetNodes(slices.Concat(unfit, nodes))
+		m.Nodes = slices.Concat(unfit, nodes)
 		m.pass("Create", ReasonDownloading)
 		terms := m.jobPod().Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms
 		want(t, []string{host}, terms[0].MatchExpressions[0].Values)
 		want(t, "gpu", m.jobPod().NodeSelector["pool"])
 		want(t, false, m.jobHasGPUs())
 
-		m.SetNodes(nil)
+		m.Nodes = nil
 		m.Claim.Status.Phase = corev1.ClaimBound
 		m.pass("", ReasonDownloading)
 
@@ -270,8 +270,8 @@ func TestAClaimIsBoundOnANodeWithTheEnginesDRADevices(t *testing.T) {
 					delete(n.Status.Allocatable, gpu)
 				}))
 			}
-			m.SetNodes(nodes)
-			m.PerNode.DRA = capacity.NewDRA(objects.Read(), nil)
+			m.Nodes = nodes
+			m.DRA = capacity.NewDRA(objects.Read(), nil)
 			m.pass("Create", ReasonDownloading)
 			want(t, tc.hosts == nil, len(m.jobPod().ResourceClaims) > 0)
 			if tc.hosts != nil {

@@ -80,13 +80,13 @@ func (m *model) passOnNodes() (out Output, nodes []string) {
 	m.Records, m.Conditions = out.Records, []metav1.Condition{*out.Condition}
 	for _, a := range out.Actions {
 		job := a.Object.(*batchv1.Job)
-		m.SetNodeJobs(slices.DeleteFunc(m.NodeJobs(), func(o weightsjob.Observed) bool { return o.Job.Name == job.Name }))
+		m.NodeJobs = slices.DeleteFunc(m.NodeJobs, func(o weightsjob.Observed) bool { return o.Job.Name == job.Name })
 		if a.Verb == action.Create {
 			job.CreationTimestamp.Time = m.Now
-			m.SetNodeJobs(append(m.NodeJobs(), weightsjob.Observed{Job: job}))
+			m.NodeJobs = append(m.NodeJobs, weightsjob.Observed{Job: job})
 		}
 	}
-	for _, o := range m.NodeJobs() {
+	for _, o := range m.NodeJobs {
 		nodes = append(nodes, o.Job.Spec.Template.Spec.NodeName)
 	}
 	return out, nodes
@@ -95,7 +95,7 @@ func (m *model) passOnNodes() (out Output, nodes []string) {
 func (m *model) exitOnNode(i int, report download.Report) {
 	own := m.JobPod
 	m.exit(report)
-	m.NodeJobs()[i].JobPod, m.JobPod = m.JobPod, own
+	m.NodeJobs[i].JobPod, m.JobPod = m.JobPod, own
 }
 
 func wantMessage(t *testing.T, out Output, reason, words string) {
@@ -111,7 +111,7 @@ func TestNodesThatServeGetTheFilesFirst(t *testing.T) {
 	out, nodes := m.passOnNodes()
 	want(t, []string{"a", "b"}, nodes)
 	want(t, "", out.Commit)
-	pod := m.NodeJobs()[0].Job.Spec.Template.Spec
+	pod := m.NodeJobs[0].Job.Spec.Template.Spec
 	want(t, "/mnt/models/team", pod.Volumes[0].HostPath.Path)
 	if request := pod.Containers[0].Command[len(pod.Containers[0].Command)-1]; pod.NodeSelector != nil || !strings.Contains(request, first) {
 		t.Errorf("the Job has the selector %v and the request %s", pod.NodeSelector, request)
@@ -127,8 +127,8 @@ func TestNodesThatServeGetTheFilesFirst(t *testing.T) {
 	want(t, []string{"b"}, nodes)
 	wantMessage(t, out, "VolumeFull", `on node "b"`)
 
-	m.NodeJobs()[0].JobPod = podIn(corev1.ContainerState{Running: &corev1.ContainerStateRunning{}})
-	m.NodeJobs()[0].Log = fmt.Sprintf(`{"commit": %q, "bytes": 4000000000, "total": 16000000000}`, first)
+	m.NodeJobs[0].JobPod = podIn(corev1.ContainerState{Running: &corev1.ContainerStateRunning{}})
+	m.NodeJobs[0].Log = fmt.Sprintf(`{"commit": %q, "bytes": 4000000000, "total": 16000000000}`, first)
 	out, _ = m.passOnNodes()
 	wantMessage(t, out, ReasonDownloading, "1 of the model's 2 nodes have the files")
 	wantMessage(t, out, ReasonDownloading, `node "b": 25% of 16.0 GB`)
@@ -180,8 +180,8 @@ func TestNodeWithoutRoomForTheJob(t *testing.T) {
 	m := withoutClaim(t, "/mnt/models")
 	m.Pods = []*corev1.Pod{&podOn("a").Ready(m.Now).Pod}
 	m.passOnNodes()
-	m.NodeJobs()[0].JobPod = &podOn("a").Failed(m.Now, "OutOfcpu", "Pod was rejected").Pod
-	m.NodeJobs()[0].Job.Status.Conditions = []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(m.Now)}}
+	m.NodeJobs[0].JobPod = &podOn("a").Failed(m.Now, "OutOfcpu", "Pod was rejected").Pod
+	m.NodeJobs[0].Job.Status.Conditions = []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(m.Now)}}
 	out, _ := m.passOnNodes()
 	wantMessage(t, out, reasonJobFailed, "weights.jobPod.resources")
 }

@@ -42,7 +42,7 @@ func downloadToNodes(in *Input, record *workloadv1alpha1.WeightsStatus, out *Out
 	out.add(deleteNodeJobs(in, missing), time.Time{})
 
 	var shown nodeState
-	free, before := maxNodeJobs-len(in.NodeJobs()), *record
+	free, before := maxNodeJobs-len(in.NodeJobs), *record
 	for _, node := range missing {
 		on := onNode(in, node, len(serving)-len(missing), len(serving))
 		own := before
@@ -107,8 +107,8 @@ func onNode(in *Input, node string, done, total int) *Input {
 	on := *in
 	on.node = jobNode{name: node, done: done, total: total}
 	on.Observed = weightsjob.Observed{Forbidden: in.Forbidden, ByUser: in.ByUser}
-	for i := range in.NodeJobs() {
-		if o := &in.NodeJobs()[i]; o.Job.Spec.Template.Spec.NodeName == node {
+	for i := range in.NodeJobs {
+		if o := &in.NodeJobs[i]; o.Job.Spec.Template.Spec.NodeName == node {
 			on.Job, on.JobPod, on.Log = o.Job, o.JobPod, o.Log
 		}
 	}
@@ -127,8 +127,8 @@ func (in *Input) jobName() string { return weightsjob.NameOnNode(in.Owner, in.no
 // deleteNodeJobs deletes the per-node download Jobs, except on the listed nodes. There can be many of these Jobs, so
 // they are not kept after they succeed.
 func deleteNodeJobs(in *Input, except []string) (actions []action.Action) {
-	for i := range in.NodeJobs() {
-		if job := in.NodeJobs()[i].Job; !slices.Contains(except, job.Spec.Template.Spec.NodeName) {
+	for i := range in.NodeJobs {
+		if job := in.NodeJobs[i].Job; !slices.Contains(except, job.Spec.Template.Spec.NodeName) {
 			actions = append(actions, deleteJob(job)...)
 		}
 	}

@@ -114,7 +114,7 @@ func Inspect(ctx context.Context, from client.Reader, observed evidence.Model) (
 
 func withDownloads(pods []*corev1.Pod, download weightsjob.Observed) []*corev1.Pod {
 	pods = slices.Clone(pods)
-	for _, job := range append([]weightsjob.Observed{download}, download.NodeJobs()...) {
+	for _, job := range append([]weightsjob.Observed{download}, download.NodeJobs...) {
 		if job.JobPod != nil {
 			pods = append(pods, job.JobPod)
 		}
