@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
-	"slices"
 	"strings"
 )
 
@@ -27,6 +26,9 @@ var prerequisites = map[string]struct{ packages, target string }{
 	squidWithTLS:      {"squid-openssl", "need-squid"},
 }
 
+// minimumNode is the oldest major version of Node.js that the tests support. The target need-npm checks the same.
+const minimumNode = 26
+
 // networkCapabilities are the bits of CAP_NET_ADMIN and CAP_SYS_ADMIN, see capabilities(7).
 const networkCapabilities = 1<<12 | 1<<21
 
@@ -36,6 +38,8 @@ type machine struct {
 	root         bool
 	capabilities uint64
 	has          func(program string) bool
+	// node is the major version of Node.js, or 0 if it is not installed.
+	node int
 }
 
 func thisMachine() machine {
@@ -46,6 +50,9 @@ func thisMachine() machine {
 	if status, err := os.ReadFile("/proc/self/status"); err == nil {
 		_, value, _ := strings.Cut(string(status), "CapEff:")
 		_, _ = fmt.Sscanf(value, "%x", &m.capabilities) // Without the line there are none.
+	}
+	if version, err := exec.Command("node", "--version").Output(); err == nil {
+		_, _ = fmt.Sscanf(string(version), "v%d", &m.node) // Any other output is not from Node.js.
 	}
 	return m
 }
@@ -66,18 +73,33 @@ func (m machine) unsupported(p phase) string {
 
 // missing names the programs of a phase that hack/need.sh would neither find nor install, or returns "".
 func (m machine) missing(p phase) string {
-	if slices.Contains(p.programs, "npm") && !m.has("npm") {
-		return "needs Node.js 26 with npm (https://nodejs.org)"
-	}
-	var programs, packages []string
+	var needs, programs, packages []string
 	for _, program := range p.programs {
 		hasValkey := program == "redis-server" && m.has("valkey-server")
-		if !m.has(program) && !hasValkey {
+		switch {
+		case program == "npm":
+			needs = append(needs, m.missingNode()...)
+		case !m.has(program) && !hasValkey:
 			programs, packages = append(programs, program), append(packages, prerequisites[program].packages)
 		}
 	}
-	if installs := m.root && m.has("apt-get"); installs || len(programs) == 0 {
+	if installs := m.root && m.has("apt-get"); !installs && len(programs) > 0 {
+		needs = append(needs, fmt.Sprintf("%s (Debian: sudo apt-get install %s)", strings.Join(programs, ", "), strings.Join(packages, " ")))
+	}
+	if len(needs) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("needs %s (Debian: sudo apt-get install %s)", strings.Join(programs, ", "), strings.Join(packages, " "))
+	return "needs " + strings.Join(needs, " and ")
+}
+
+// missingNode names what the user has to install for npm, if anything.
+func (m machine) missingNode() []string {
+	switch {
+	case m.node > 0 && m.node < minimumNode:
+		return []string{fmt.Sprintf("Node.js %d or later instead of %d (https://nodejs.org)", minimumNode, m.node)}
+	case m.node == 0 || !m.has("npm"):
+		return []string{fmt.Sprintf("Node.js %d or later with npm (https://nodejs.org)", minimumNode)}
+	default:
+		return nil
+	}
 }

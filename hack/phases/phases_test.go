@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-var wholeMachine = machine{"linux", true, networkCapabilities, func(string) bool { return true }}
+var wholeMachine = machine{"linux", true, networkCapabilities, func(string) bool { return true }, minimumNode}
 
 func TestChoose(t *testing.T) {
 	all := func(string) bool { return true }
@@ -18,7 +18,7 @@ func TestChoose(t *testing.T) {
 	noChromium := func(program string) bool { return program != "chromium" }
 	noSquid := func(program string) bool { return program != squidWithTLS }
 	noRedis := func(program string) bool { return program != "redis-server" }
-	root, user := machine{"linux", true, networkCapabilities, aptAndNode}, machine{"linux", false, 0, all}
+	root, user := machine{"linux", true, networkCapabilities, aptAndNode, minimumNode}, machine{"linux", false, 0, all, minimumNode}
 	for _, tt := range []struct {
 		name, phases string // after "-all" or "-full" for those suites
 		machine      machine
@@ -30,20 +30,23 @@ func TestChoose(t *testing.T) {
 		{"a phase that is named runs whole", "e2e e2e-vllm conformance", root, []string{"e2e() \n", "e2e-vllm() \n", "conformance()"}},
 		{"all", "-all", root, []string{"e2e() \n", "e2e-vllm() \n", "unit-race() \n", "behavior()", "lint()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
 		{"all as a user", "-all", user, []string{"docs-test()", "e2e-oldest(requires root"}},
-		{"all without Chromium", "-all", machine{"linux", false, 0, noChromium}, []string{"e2e()", "docs-test(needs chromium (Debian"}},
+		{"all without Chromium", "-all", machine{"linux", false, 0, noChromium, minimumNode}, []string{"e2e()", "docs-test(needs chromium (Debian"}},
 		{"a phase of test-all by its name", "docs-test", user, []string{"docs-test()"}},
-		{"named but not installed", "docs-test", machine{"linux", false, 0, noChromium}, []string{"error: docs-test needs chromium"}},
+		{"named but not installed", "docs-test", machine{"linux", false, 0, noChromium, minimumNode}, []string{"error: docs-test needs chromium"}},
 		{"user", "-all", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
-		{"container", "-all", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
-		{"macOS", "", machine{"darwin", false, 0, all}, []string{"envtest()", "e2e(requires Linux"}},
-		{"a user without squid", "", machine{"linux", false, 0, noSquid}, []string{"envtest() main"}},
-		{"Valkey in place of Redis", "", machine{"darwin", false, 0, noRedis}, []string{"unit-short()"}},
+		{"container", "-all", machine{"linux", true, 1 << 12, all, minimumNode}, []string{"conformance(requires CAP_NET_ADMIN"}},
+		{"macOS", "", machine{"darwin", false, 0, all, minimumNode}, []string{"envtest()", "e2e(requires Linux"}},
+		{"a user without squid", "", machine{"linux", false, 0, noSquid, minimumNode}, []string{"envtest() main"}},
+		{"Valkey in place of Redis", "", machine{"darwin", false, 0, noRedis, minimumNode}, []string{"unit-short()"}},
 		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
-		{"missing programs", "-full", machine{"linux", false, 0, aptAndNode}, []string{"error: ", "e2e needs prometheus", "install redis-server)"}},
-		{"root without Node.js", "lint", machine{"linux", true, networkCapabilities, onlyApt}, []string{"error: lint needs Node.js 26"}},
-		{"a missing compiler", "race-build", machine{"linux", false, 0, onlyApt}, []string{"error: ", "install gcc libc6-dev"}},
+		{"missing programs", "-full", machine{"linux", false, 0, aptAndNode, minimumNode}, []string{"error: ", "e2e needs prometheus", "install redis-server)"}},
+		{"root without Node.js", "lint", machine{"linux", true, networkCapabilities, onlyApt, 0}, []string{"error: lint needs Node.js 26"}},
+		{"Node.js without npm", "lint", machine{"linux", true, networkCapabilities, onlyApt, minimumNode}, []string{"error: lint needs Node.js 26 or later with npm"}},
+		{"Debian's Node.js", "", machine{"linux", true, networkCapabilities, all, 18}, []string{"error: unit-short needs Node.js 26 or later instead of 18"}},
+		{"a new machine", "", machine{"linux", false, 0, onlyApt, 0}, []string{"error: unit-short needs Node.js 26", " and redis-server, python3 (Debian: "}},
+		{"a missing compiler", "race-build", machine{"linux", false, 0, onlyApt, minimumNode}, []string{"error: ", "install gcc libc6-dev"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Setenv("CI", "")
@@ -158,7 +161,7 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 				t.Errorf("with CI=%s, %s is optional: %v, and omitted for %q", ci, name, p.optional, p.omitted)
 			}
 		}
-		if _, err := choose(goals{fullSuite}, nil, machine{"linux", false, 0, func(string) bool { return true }}); (err == nil) != wantOptional {
+		if _, err := choose(goals{fullSuite}, nil, machine{"linux", false, 0, func(string) bool { return true }, minimumNode}); (err == nil) != wantOptional {
 			t.Errorf("with CI=%s, a user who cannot run vLLM gets the error %v", ci, err)
 		}
 	}
