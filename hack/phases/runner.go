@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"os/exec"
@@ -129,26 +130,29 @@ func (r *runner) make(ctx context.Context, p *result) error {
 		return err
 	}
 	defer file.Close()
-	out := newOutput(file, func(line string) { r.out.Printf("[%s] %s", p.name, line) })
+	out := &counter{log: file, show: func(line string) { r.out.Printf("[%s] %s", p.name, line) }}
+	reader, writer := io.Pipe()
 	cmd := supervised(command(p.phase)...)
-	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = out, out, interruptGrace
+	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = writer, writer, interruptGrace
 	if err := cmd.Start(); err != nil {
 		return err
 	}
 	stop := context.AfterFunc(ctx, func() { interrupt(cmd) })
 	defer stop()
-	ended := make(chan error)
+	ended, read := make(chan error), make(chan error)
 	go func() { ended <- cmd.Wait() }()
+	go func() { read <- out.read(reader) }()
 	for progress := time.Tick(progressPeriod); ; {
 		select {
 		case <-progress:
 			out.progress()
 		case err := <-ended:
 			_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // Usually nothing is left of its process group.
-			p.tests, p.cpu = out.finish(), cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime()
 			if errors.Is(err, exec.ErrWaitDelay) {
-				return nil // It has passed, but a remaining process kept its output open.
+				err = nil // It has passed, but a remaining process kept its output open.
 			}
+			err = errors.Join(err, writer.Close(), <-read)
+			p.tests, p.cpu = out.counts, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime()
 			return err
 		}
 	}

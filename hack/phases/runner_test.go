@@ -44,6 +44,18 @@ func TestFailureHidesNoOtherResult(t *testing.T) {
 	mustContain(t, string(logged), "a detail")
 }
 
+func TestATimeoutShowsItsStackTraces(t *testing.T) {
+	inProject(t)
+	out, _ := runPhases(t.Context(), phase{name: "timeout"})
+	mustContain(t, out, "panic: test timed out", "timeout_test.go:5", "failed: command-line-arguments TestHangs", "0 passed, 1 failed")
+}
+
+func TestOutputAfterTheEndOfATestIsNoFailure(t *testing.T) {
+	inProject(t)
+	out, _ := runPhases(t.Context(), phase{name: "late"})
+	mustContain(t, out, "late passed", "1 passed, 0 failed")
+}
+
 func TestTheSummaryEndsWithAFailureOutsideOfTests(t *testing.T) {
 	inProject(t)
 	out, _ := runPhases(t.Context(), phase{name: "docker"}, phase{name: "first", after: []string{"docker"}})

@@ -1,6 +1,14 @@
 go:
 	CGO_ENABLED=0 go test -vet=off $(TESTFLAGS) sample_test.go
 
+timeout:
+	CGO_ENABLED=0 go test -vet=off $(TESTFLAGS) -timeout=1s timeout_test.go
+
+# A goroutine prints after its test has passed.
+late:
+	$(PASS)
+	echo '{"Action": "output", "Test": "TestOne", "Output": "late"}'
+
 # It fails if it runs twice.
 first:
 	mkfifo pipe
@@ -26,4 +34,4 @@ mended:
 	test -e dist/mended
 	$(PASS)
 
-.PHONY: docker go first second receive counted mended
+.PHONY: docker go timeout late first second receive counted mended

@@ -1,0 +1,5 @@
+package sample
+
+import "testing"
+
+func TestHangs(t *testing.T) { select {} }
