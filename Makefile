@@ -75,8 +75,8 @@ uninstall: need-helm ## Uninstall, and keep all models and their Pods; optional:
 
 check: .suites ## All that is cheap, after each change: lint, generated files, compatibility, the manual's tests, short unit tests
 test: .suites ## The unit tests and the main scenario of every feature, with a list of results; optional: PHASES="lint e2e" of any suite, SERIAL=1
-test-full: .suites ## The rest of what a pull request must pass: linters, more scenarios and seeds, and the real vLLM
-test-all: .suites ## Everything, also variants of scenarios, the race detector, the website, other versions of Kubernetes, traefik and kind; continues where it stopped
+test-full: .suites ## The rest of what a pull request must pass: linters, more scenarios and seeds, the race detector, and the real vLLM
+test-all: .suites ## Everything, also variants of scenarios, more race detection, the website, other versions of Kubernetes, traefik and kind; continues where it stopped
 
 # Suites that are named together, as in `make check test test-full`, are one run of hack/phases.
 SUITES := check test test-full test-all

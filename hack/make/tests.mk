@@ -49,6 +49,10 @@ unit-race: need-gcc need-assets need-redis need-python ## Test the packages with
 	$(RACETEST) -short $(call packages,concurrent)
 	cd hack/programs && $(RACETEST) -count=1 .
 
+# The tests of ./proxy itself are left out, because they import large SDKs and the control plane.
+proxy-race: need-gcc need-redis ## The part of unit-race that pull requests run: the proxy's internal packages, without the simulation
+	$(RACETEST) -p 4 -short $$(hack/test-packages.sh concurrent | grep '^./proxy/internal/' | grep -vx $(addprefix -e ,$(SIMULATION_PACKAGES)))
+
 race-build: need-gcc ## Compile the packages of unit-race, without linking them
 	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(call packages,concurrent) >/dev/null
 

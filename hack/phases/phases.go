@@ -85,6 +85,7 @@ var tests = []phase{
 	// In the background, the simulations would get so little CPU time beside the chains that they would time out.
 	{name: "unit-go", suite: fullSuite, after: []string{"e2e"}, needs: []string{"unit-short", "simulations"}, programs: []string{"git", "npm", "prometheus"}},
 	{name: "unit-hack", suite: fullSuite, after: []string{"unit-go"}, needs: []string{"compatibility"}, programs: []string{"git"}},
+	{name: "proxy-race", suite: fullSuite, after: []string{"unit-hack"}, programs: []string{"gcc", "npm", "redis-server"}},
 
 	{name: "unit-release", suite: allSuite, after: []string{"unit-hack"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},

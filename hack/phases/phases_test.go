@@ -93,7 +93,7 @@ func running(phases []phase) (calls []string) {
 func TestSuitesThatAreNamedTogetherRunEachPhaseOnce(t *testing.T) {
 	want := []string{
 		"verify", "compatibility", "lint", "manual", "unit-short", "simulations",
-		"lint-python", "e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "e2e", "envtest", "unit-go", "unit-hack",
+		"lint-python", "e2e-gangway-gateway", "e2e-vllm PART=main", "behavior", "e2e", "envtest", "unit-go", "unit-hack", "proxy-race",
 	}
 	if got := running(continuousIntegration(t)); !slices.Equal(got, want) {
 		t.Errorf(".ci/run has\n%q, want\n%q", got, want)
