@@ -105,8 +105,8 @@ func TestIDsAreShortWordsThatHideThoseOfServers(t *testing.T) {
 
 func TestIDsStayUnchangedWithoutAModelOrAKey(t *testing.T) {
 	for name, change := range map[string]func(*ir.Snapshot){
-		"no model":                 func(s *ir.Snapshot) { s.Backends[0].Model = false },
-		"an earlier control plane": func(s *ir.Snapshot) { s.Filters = nil },
+		"no model": func(s *ir.Snapshot) { s.Backends[0].Model = false },
+		"no key":   func(s *ir.Snapshot) { s.Filters = nil },
 	} {
 		server := newStore()
 		s := storing(snapshot(backend(t, server)))

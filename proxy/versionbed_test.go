@@ -31,7 +31,7 @@ func withOneOldServer(s *ir.Snapshot) {
 
 func onAllErrors(s *ir.Snapshot) { s.Backends[0].Balancing.Versions.AllErrors = true }
 
-// holdRollout gives a server the failed version. Like the control plane, it marks that server as draining for older data planes.
+// holdRollout gives a server the failed version. Like the control plane, it marks that server as draining for Envoy.
 func holdRollout(s *ir.Snapshot, server int) {
 	failed := &s.Endpoints[0].Addresses[server]
 	failed.Draining = true

@@ -8,9 +8,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"sync"
@@ -33,7 +31,6 @@ const (
 	isInvalid  = `^401 .*"invalid_api_key"`
 	hasExpired = `^401 .*"expired_api_key"`
 	isHidden   = `^404 .*"model_not_found"`
-	isClosed   = `^503 .*"policy_not_enforced"`
 )
 
 func TestKeysAreRotatedAndRevokedUnderLoad(t *testing.T) {
@@ -76,58 +73,21 @@ func TestKeysAreRotatedAndRevokedUnderLoad(t *testing.T) {
 	noError(t, planes.answer(firstKey, "small", isServed)(t.Context()))
 }
 
-func TestADataPlaneOfRelease040LeavesNoNewGuardOpen(t *testing.T) {
+func TestHashedKeysAndAClientsModelsReachTheProxy(t *testing.T) {
 	t.Parallel()
 	g := newGatewayWithModels(t)
-	controlPlane := g.startReplica("")
-	stateFile := filepath.Join(t.TempDir(), "state")
-	today := dataPlanes{g.startDataPlane(controlPlane.xds, "--state-file="+stateFile)}
-	g.program = buildRelease(t, "78b3662", "gangway-proxy")
-	released := dataPlanes{g.startDataPlane(controlPlane.xds)}
+	planes := dataPlanes{g.startDataPlane(g.startReplica("").xds)}
 
 	const hashed, expiring = "the-hashed-key", "the-expiring-key"
 	later := tokenpolicy.Key{Hash: tokenpolicy.Hash(expiring), Expires: time.Now().Add(time.Hour)}
 	g.setKey(firstKey + "\n" + tokenpolicy.NewKey(hashed).Line() + "\n" + later.Line())
-	keysWork := func(ctx context.Context) error {
-		return errors.Join(
-			released.answer(firstKey, "big", isServed)(ctx), released.answer(hashed, "big", isServed)(ctx),
-			released.answer(expiring, "big", isInvalid)(ctx), today.answer(expiring, "small", isServed)(ctx),
-			released.answer(firstKey, "", `"big".*"small"`)(ctx))
+	for _, key := range []string{firstKey, hashed, expiring} {
+		gangwaytesting.Eventually(t, "the proxy accepts "+key, planes.answer(key, "big", isServed))
 	}
-	gangwaytesting.Eventually(t, "it refuses only the key that expires", keysWork)
 
-	for guard, spec := range map[string]string{
-		tokenpolicy.ModelsFilter:         `{"clients": [{"name": "alice", "models": ["small"]}]}`,
-		tokenpolicy.AllowedClientsFilter: `{"allowedClients": ["alice"]}`,
-		tokenpolicy.BudgetFilter:         `{"budget": {"tokens": 1000}}`,
-		tokenpolicy.JWTFilter:            fmt.Sprintf(`{"apiKeys": null, "jwt": [{"issuer": "http://%s", "audiences": ["llm"]}]}`, gangwaytesting.FreeAddress(t)),
-	} {
-		staysClosed := func(planes dataPlanes) func(context.Context) error {
-			return func(ctx context.Context) (err error) {
-				for _, key := range []string{firstKey, ""} {
-					err = errors.Join(err, planes.answer(key, "big", isClosed)(ctx), planes.answer(key, "", isClosed)(ctx))
-				}
-				return err
-			}
-		}
-		g.patchPolicy(spec)
-		gangwaytesting.Eventually(t, guard+" closes its routes and its list of models", staysClosed(released))
-		if guard == tokenpolicy.ModelsFilter {
-			gangwaytesting.Eventually(t, "today's data plane enforces the list", today.answer(firstKey, "big", isHidden))
-			gangwaytesting.Eventually(t, "it has saved the policy", func(context.Context) error {
-				saved, err := os.ReadFile(stateFile)
-				// The filter itself arrives first, and has its name at most twice. Then each of three routes names it.
-				return errors.Join(err, gangwaytesting.Equal(true, strings.Count(string(saved), guard) > 3))
-			})
-			saved, err := os.ReadFile(stateFile)
-			noError(t, err)
-			restarted := dataPlanes{g.startDataPlane(gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved))}
-			noError(t, staysClosed(restarted)(t.Context()))
-		}
-
-		g.patchPolicy(`{"apiKeys": {"secret": "keys"}, "clients": null, "allowedClients": null, "budget": null, "jwt": null, "usage": {}}`)
-		gangwaytesting.Eventually(t, "it serves a policy without "+guard, keysWork)
-	}
+	g.patchPolicy(`{"clients": [{"name": "alice", "models": ["small"]}]}`)
+	gangwaytesting.Eventually(t, "the proxy hides the other model", planes.answer(firstKey, "big", isHidden))
+	noError(t, planes.answer(firstKey, "small", isServed)(t.Context()))
 }
 
 const modelObjects = `{apiVersion: v1, kind: Service, metadata: {name: engine}, spec: {ports: [{name: http, port: 80}]}}
@@ -168,10 +128,6 @@ func (g *guardedGateway) keyCommand() func(args ...string) string {
 	return func(args ...string) string {
 		return outputOf(g.t, plugin, append(append([]string{"key"}, args...), flags...)...)
 	}
-}
-
-func buildRelease(t *testing.T, commit, program string) string {
-	return filepath.Join(outputOf(t, "../../hack/build-release.sh", commit, program), program)
 }
 
 func outputOf(t *testing.T, program string, args ...string) string {

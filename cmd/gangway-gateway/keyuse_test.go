@@ -19,45 +19,45 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-func TestKeysAreDisabledAndListedAsUnusedDuringAnUpgrade(t *testing.T) {
+func TestKeysAreDisabledAndListedAsUnused(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	g, store, admin := newGatewayWithModels(t), redistest.Start(t), gangwaytesting.FreeAddress(t)
-	key, released := g.keyCommand(), buildRelease(t, "9de420ea", "gangway-proxy")
+	key := g.keyCommand()
 	controlPlane := start(t, server.Environment.KubeConfig, g.namespace,
 		fmt.Sprintf("controllerName: example.com/%s\nadmin: {bindAddress: %q}", g.namespace, admin), "--insecure")
 	gangwaytesting.Eventually(t, "the control plane is ready", controlPlane.ready)
 	lists := g.keyLister(admin)
 	idle, suspended := key("create", "idle"), key("create", "suspended", "--expires=90d")
-	today, _ := g.startProxyPod(g.program, controlPlane.xds, store)
+	recording, _ := g.startProxyPod(controlPlane.xds, "--rate-limit-store="+store.URL)
 	gangwaytesting.Eventually(t, "use is unknown without usage tracking", lists("--unused-for=1s", `(?s)add usage: {}.*No keys found.*3 keys is unknown`))
 
 	g.patchPolicy(`{"usage": {}}`)
-	gangwaytesting.Eventually(t, "the plain key works", today.answer(firstKey, "", isServed))
+	gangwaytesting.Eventually(t, "the plain key works", recording.answer(firstKey, "", isServed))
 	gangwaytesting.Eventually(t, "two keys are unused", lists("--unused-for=3s", `^CLIENT.*\nidle .* Valid\nsuspended .* Valid\n$`))
 
-	earlier, pod := g.startProxyPod(released, controlPlane.xds, store)
-	gangwaytesting.Eventually(t, "the earlier release accepts the key", earlier.answer(suspended, "small", isServed))
+	withoutValkey, pod := g.startProxyPod(controlPlane.xds)
+	both := append(withoutValkey, recording...)
+	gangwaytesting.Eventually(t, "both Pods accept the key", both.answer(suspended, "small", isServed))
 	key("disable", "suspended")
-	gangwaytesting.Eventually(t, "the earlier release rejects it", earlier.answer(suspended, "small", isInvalid))
-	gangwaytesting.Eventually(t, "this release says why", today.answer(suspended, "small", `^401 .*"disabled_api_key"`))
-	noError(t, earlier.answer(idle, "small", isServed)(t.Context()))
-	gangwaytesting.Eventually(t, "use is unknown during the upgrade", lists("--unused-for=1s", `(?s)before 0.9.0.*No keys found`))
+	gangwaytesting.Eventually(t, "both Pods reject it", both.answer(suspended, "small", `^401 .*"disabled_api_key"`))
+	noError(t, withoutValkey.answer(idle, "small", isServed)(t.Context()))
+	gangwaytesting.Eventually(t, "use is unknown while a Pod does not record it", lists("--unused-for=1s", `(?s)No keys found.*keys is unknown`))
 
 	recordedSince := func() string { return store.Do(t, "HGET", "gangway:usage:keys:{"+g.namespace+"/llm}", "since") }
 	before := recordedSince()
-	gangwaytesting.Eventually(t, "the earlier release interrupts the record", func(context.Context) error {
+	gangwaytesting.Eventually(t, "that Pod interrupts the record", func(context.Context) error {
 		return gangwaytesting.Equal(true, recordedSince() > before)
 	})
 	noError(t, server.Client.Delete(t.Context(), pod, client.GracePeriodSeconds(0)))
 	gangwaytesting.Eventually(t, "the record continues",
 		lists("--output=wide", `^CLIENT.* LAST USED .*\nalice .* \d{4}-\d\d-\d\d +Valid.*\nidle .*\nsuspended .* Disabled\n$`))
 	key("enable", "suspended")
-	gangwaytesting.Eventually(t, "both releases accept the key again", append(today, earlier...).answer(suspended, "small", isServed))
+	gangwaytesting.Eventually(t, "both Pods accept the key again", both.answer(suspended, "small", isServed))
 }
 
 // startProxyPod starts a proxy with a Pod object, through which the control plane finds its admin port.
-func (g *guardedGateway) startProxyPod(program, controlPlane string, store *redistest.Server) (dataPlanes, *corev1.Pod) {
+func (g *guardedGateway) startProxyPod(controlPlane string, flags ...string) (dataPlanes, *corev1.Pod) {
 	g.dataPlanes++
 	address := fmt.Sprintf("127.0.98.%d", g.dataPlanes)
 	pod := &corev1.Pod{
@@ -70,8 +70,8 @@ func (g *guardedGateway) startProxyPod(program, controlPlane string, store *redi
 	noError(g.t, server.Client.Create(g.t.Context(), pod))
 	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, PodIP: address}
 	noError(g.t, server.Client.Status().Update(g.t.Context(), pod))
-	startProgram(g.t, program, "--control-plane="+controlPlane, "--address="+address, fmt.Sprintf("--admin-bind-address=%s:%d", address, ir.AdminPort),
-		"--node="+g.namespace+"/llm/"+pod.Name, "--rate-limit-store="+store.URL)
+	startProgram(g.t, g.program, append(flags, "--control-plane="+controlPlane, "--address="+address,
+		fmt.Sprintf("--admin-bind-address=%s:%d", address, ir.AdminPort), "--node="+g.namespace+"/llm/"+pod.Name)...)
 	return dataPlanes{{url: "http://" + net.JoinHostPort(address, g.port)}}, pod
 }
 

@@ -13,14 +13,12 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-func TestADataPlaneOfRelease050AcceptsNoTokenByTheWrongClaim(t *testing.T) {
+func TestOnlyTheAudienceClaimOfAnIssuerCounts(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	g := newGatewayWithModels(t)
 	controlPlane := g.startReplica("")
-	today := dataPlanes{g.startDataPlane(controlPlane.xds)}
-	g.program = buildRelease(t, "7a36acb", "gangway-proxy")
-	both := dataPlanes{today[0], g.startDataPlane(controlPlane.xds)}
+	planes := dataPlanes{g.startDataPlane(controlPlane.xds)}
 
 	document, err := discovery.NewDiscoveryClientForConfigOrDie(server.Config).RESTClient().Get().AbsPath("/.well-known/openid-configuration").DoRaw(t.Context())
 	noError(t, err)
@@ -37,11 +35,11 @@ func TestADataPlaneOfRelease050AcceptsNoTokenByTheWrongClaim(t *testing.T) {
 	const spec = `{"apiKeys": {"secret": %q}, "jwt": [{"issuer": %q, "audiences": ["llm"], "audienceClaim": %q, "allowUnlisted": true}]}`
 
 	g.patchPolicy(fmt.Sprintf(spec, "missing", cluster.Issuer, "aud"))
-	gangwaytesting.Eventually(t, "tokens work without the Secret", both.answer(byAud, "small", isServed))
-	noError(t, both.answer(firstKey, "small", isInvalid)(t.Context()))
+	gangwaytesting.Eventually(t, "tokens work without the Secret", planes.answer(byAud, "small", isServed))
+	noError(t, planes.answer(firstKey, "small", isInvalid)(t.Context()))
 
 	g.patchPolicy(fmt.Sprintf(spec, "keys", cluster.Issuer, "kubernetes.io.serviceaccount.name"))
-	gangwaytesting.Eventually(t, "aud no longer counts", both.answer(byAud, "small", `^401 .*"invalid_token"`))
-	gangwaytesting.Eventually(t, "keys work", both.answer(firstKey, "small", isServed))
-	noError(t, today.answer(byName, "small", isServed)(t.Context()))
+	gangwaytesting.Eventually(t, "aud no longer counts", planes.answer(byAud, "small", `^401 .*"invalid_token"`))
+	gangwaytesting.Eventually(t, "keys work", planes.answer(firstKey, "small", isServed))
+	noError(t, planes.answer(byName, "small", isServed)(t.Context()))
 }

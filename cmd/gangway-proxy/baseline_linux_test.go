@@ -63,7 +63,7 @@ func withPrice(members string) func(*ir.Snapshot) {
 	}
 }
 
-// withUser is withPrice for a key with a user, who has a budget too. A release before 0.7.0 sees only the client.
+// withUser is withPrice for a key with a user, who has a budget too.
 func withUser(s *ir.Snapshot) {
 	withPrice(`"input":"1"`)(s)
 	f, keys := &s.Filters[len(s.Filters)-1], tokenpolicy.Keys{}

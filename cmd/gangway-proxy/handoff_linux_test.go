@@ -120,27 +120,17 @@ func TestConversationsKeepTheirServerWhenProxyPodsAreReplaced(t *testing.T) {
 	f.expectNoMoves(old)
 }
 
-func TestAHandoffWorksBesideRelease070(t *testing.T) {
-	gangwaytesting.Variant(t)
-	programs := buildForUpgradeTest(t, "e852770")
-	f := newFleet(t)
-	released, first := f.startPod(programs[0]), f.startPod(programs[1])
-	gangwaytesting.Eventually(t, "the Pods meet", released.hasMetric("gangway_proxy_peers 1"))
-	f.takeTurns(released)
-	// A Pod that runs 0.7.0 sees the whole transfer between two new Pods.
-	second := f.startPod(programs[1])
-	second.expectHandoff(t, "complete")
-	if err := released.hasMetric("gangway_proxy_peers 2")(t.Context()); err != nil {
-		t.Error(err)
+func TestAHandoffWorksFromAndToTheLastRelease(t *testing.T) {
+	programs, f := buildForUpgradeTest(t), newFleet(t)
+	old := f.startPod(programs[0])
+	f.takeTurns(old)
+	for _, program := range []string{programs[1], programs[0]} {
+		next := f.startPod(program)
+		next.expectHandoff(t, "complete")
+		old.stop()
+		old = next
 	}
-	f.expectNoMoves(released)
-	f.expectNoMoves(second)
-
-	first.stop()
-	second.stop()
-	gangwaytesting.Eventually(t, "the new Pods are gone", released.hasMetric("gangway_proxy_peers 0"))
-	f.startPod(programs[1]).expectHandoff(t, "not_offered")
-	f.expectNoMoves(released)
+	f.expectNoMoves(old)
 }
 
 // thisProgram returns the test binary, which then runs as gangway-proxy. That saves the time of a build.

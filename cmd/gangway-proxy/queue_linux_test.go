@@ -5,16 +5,11 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os/exec"
-	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -32,23 +27,6 @@ func withSlotsFromFlag(server net.Addr, slots int) func(*ir.Snapshot) {
 		settings := s.Backends[0].Balancing
 		settings.Queue.FollowsEngines = true
 		settings.Sizing = &balancing.Sizing{Flags: map[string]demand.Size{server.String(): {Slots: slots, Origin: demand.VLLMFlag}}}
-	}
-}
-
-// During an upgrade, the data planes of 0.3.0 get the configuration of a queue without requestsPerServer.
-func TestAnEarlierDataPlaneKeepsAQueueThatFollowsTheEngines(t *testing.T) {
-	gangwaytesting.Variant(t)
-	folder, err := exec.Command("../../hack/build-release.sh", "7954f2c", "gangway-proxy").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	backend := httptest.NewServer(http.HandlerFunc(respond))
-	t.Cleanup(backend.Close)
-	program, server := filepath.Join(strings.TrimSpace(string(folder)), "gangway-proxy"), backend.Listener.Addr()
-	earlier := startGangway(t, "0.3.0", program, server, withSlotsFromFlag(server, 7))
-	metrics, err := gangwaytesting.Get(t.Context(), "http://"+earlier.admin+"/metrics")
-	if !regexp.MustCompile(`(?m)^gangway_proxy_queue_slots\{.*\} 7$`).MatchString(metrics) {
-		t.Errorf("it has no queue with 7 slots (%v):\n%s", err, metrics)
 	}
 }
 

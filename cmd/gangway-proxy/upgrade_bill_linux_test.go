@@ -8,7 +8,6 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -20,22 +19,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// buildForUpgradeTest builds the proxy from a release and from the checkout, and returns both paths. Compiling a release
-// is slow, so the test is skipped with -short, and make unit-go selects it by name.
-func buildForUpgradeTest(t *testing.T, commit string) [2]string {
+// buildForUpgradeTest builds the proxy from the last release and from the checkout, and returns both paths. Compiling a
+// release is slow, so the test is a variant, which make unit-go selects by name.
+func buildForUpgradeTest(t *testing.T) [2]string {
 	t.Helper()
-	if !regexp.MustCompile(`^[^/]*Release[0-9]`).MatchString(t.Name()) {
-		t.Fatal(`make unit-go would not run this test; its name must contain "Release" and a version, as in TestRelease080KeepsUsage`)
+	if !strings.Contains(t.Name(), "LastRelease") {
+		t.Fatal(`make unit-go would not run this test; its name must contain "LastRelease"`)
 	}
+	gangwaytesting.Variant(t)
 	if testing.Short() {
 		t.Skip("it compiles a release; make unit-go runs it")
 	}
-	return buildWithCheckout(t, commit)
+	return buildWithCheckout(t, lastRelease(t, "commit"))
 }
 
-// startBesideRelease starts a released proxy and the current proxy, which share a Redis server and a policy.
-func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot)) (released, today *contender) {
-	programs := buildForUpgradeTest(t, commit)
+// startBesideRelease starts the proxy of the last release and the current proxy, which share a Redis server and a policy.
+func startBesideRelease(t *testing.T, addPolicy func(*ir.Snapshot)) (released, today *contender) {
+	programs := buildForUpgradeTest(t)
 	engine := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answer := `{"id":"resp_1","usage":{"input_tokens":100,"output_tokens":10,"input_tokens_details":{"cache_write_tokens":7}}}`
 		if request, _ := io.ReadAll(r.Body); strings.Contains(string(request), "background") {
@@ -54,36 +54,17 @@ func startBesideRelease(t *testing.T, commit string, addPolicy func(*ir.Snapshot
 	return start(programs[0]), start(programs[1])
 }
 
-func TestADataPlaneOfRelease060CountsUsersForTheirClient(t *testing.T) {
-	gangwaytesting.Variant(t)
-	released, today := startBesideRelease(t, "8633e0f", withUser)
-	released.askResponses(t, http.MethodPost, "", `{}`)
-	today.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":50}`)
-	for _, c := range []*contender{released, today, released, today} {
-		c.askResponses(t, http.MethodGet, "/resp_1", "")
-	}
-	const one = "1 requests, 100 in, 10 out, 0 written, 0 estimated"
-	today.expectRows(t, true, one+"; ada@example.com: "+one)
-	released.expectBill(t, "2 requests, 200 in, 20 out, 0 written, 0 estimated")
-}
-
-func TestADataPlaneOfRelease050SharesTheUsageOfToday(t *testing.T) {
-	gangwaytesting.Variant(t)
-	released, today := startBesideRelease(t, "7a36acb", withPrice(`"input":"1","cacheWrite":"2"`))
+func TestTheLastReleaseSharesUsageAndBackgroundBills(t *testing.T) {
+	released, today := startBesideRelease(t, withUser)
 	released.askResponses(t, http.MethodPost, "", `{}`)
 	today.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":50}`)
 	today.expectBill(t, "2 requests, 111 in, 60 out, 0 written, 1 estimated")
 	for _, c := range []*contender{released, today, released, today} {
 		c.askResponses(t, http.MethodGet, "/resp_1", "")
 	}
-	today.expectBill(t, "2 requests, 200 in, 20 out, 7 written, 0 estimated")
-
-	// Nobody has kept the bill of this response, so it stays as the release has charged it.
-	released.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":30}`)
-	today.askResponses(t, http.MethodGet, "/resp_1", "")
-	today.expectBill(t, "3 requests, 211 in, 50 out, 7 written, 0 estimated")
-	// The release knows no refunds, so it has the higher of an estimate and its correction.
-	released.expectBill(t, "3 requests, 211 in, 90 out, 0 written, 0 estimated")
+	for _, c := range []*contender{released, today} {
+		c.expectRows(t, true, "; ada@example.com: 2 requests, 200 in, 20 out, 0 written, 0 estimated")
+	}
 }
 
 func (c *contender) askResponses(t *testing.T, method, path, body string) {

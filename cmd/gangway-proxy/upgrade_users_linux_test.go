@@ -30,9 +30,8 @@ func withUserHeader(s *ir.Snapshot) {
 		[]byte(`"userHeaders":{"team":"X-User"},"spending":{"userBudgets":{"budget":{"per":"Month","tokens":220}},`), 1)
 }
 
-func TestAnUpgradeFromRelease070GivesNobodyAFreshBudget(t *testing.T) {
-	gangwaytesting.Variant(t)
-	released, today := startBesideRelease(t, "e852770", withUserHeader)
+func TestAnUpgradeFromTheLastReleaseGivesNobodyAFreshBudget(t *testing.T) {
+	released, today := startBesideRelease(t, withUserHeader)
 
 	// Ada spends her budget before the upgrade, under two spellings.
 	released.expectUserStatus(t, "Ada@Example.com", http.StatusOK)
@@ -72,7 +71,7 @@ func (c *contender) expectUserStatus(t *testing.T, user string, want int) {
 	}
 }
 
-// awaitSpent waits until the proxy has learned of a number of tokens in the budget that it checks for a spelling.
+// awaitSpent waits until the proxy has learned of a number of tokens in a user's budget.
 func (c *contender) awaitSpent(t *testing.T, user string, tokens int64) {
 	t.Helper()
 	today := time.Now().UTC().Format(time.DateOnly)
@@ -87,27 +86,4 @@ func (c *contender) awaitSpent(t *testing.T, user string, tokens int64) {
 		}
 		return err
 	})
-}
-
-func TestRelease080AppliesUserBudgetToAListedUserAndSharesTheSpending(t *testing.T) {
-	released, today := startBesideRelease(t, "9de420e", func(s *ir.Snapshot) {
-		withUserHeader(s)
-		f := &s.Filters[len(s.Filters)-1]
-		var config tokenpolicy.Config
-		if err := json.Unmarshal(f.Config, &config); err != nil {
-			t.Fatal(err)
-		}
-		config.Spending.Budget.AllowFreeModels = true
-		config.Spending.UserBudgets.Users.Add("team", "Ada@Example.com", &spending.Limit{Per: spending.Month, Tokens: 330})
-		f.Config, _ = json.Marshal(config)
-	})
-	for _, c := range []*contender{today, released} {
-		c.expectUserStatus(t, "ada@example.com", http.StatusOK)
-	}
-	released.awaitSpent(t, "ada@example.com", 220)
-	released.expectUserStatus(t, "ada@example.com", http.StatusTooManyRequests)
-	today.awaitSpent(t, "ada@example.com", 220)
-	today.expectUserStatus(t, "ada@example.com", http.StatusOK)
-	today.expectUserStatus(t, "ada@example.com", http.StatusTooManyRequests)
-	released.expectRows(t, true, "; ada@example.com: 3 requests, 300 in, 30 out, 0 written, 0 estimated")
 }

@@ -35,9 +35,9 @@ import (
 func BenchmarkWakeToFirstToken(b *testing.B) {
 	use(gangway)
 	images := lastLine(command(b, "e2e/vllm/images.sh"))
-	commit := lastLine(command(b, "hack/last-release.sh", "commit"))
+	commit := lastRelease(b)
 	checkout := gangwayBuild{name: "checkout", image: "gangway:dev"}
-	builds := []gangwayBuild{{commit, managerOf(b, commit), releaseImage(b, commit, "gangway-gateway", "gangway-proxy")}, checkout}
+	builds := []gangwayBuild{{commit, lastReleaseManager(b), lastReleaseImage(b, "gangway-gateway", "gangway-proxy")}, checkout}
 
 	results := map[string][]coldStart{}
 	for b.Loop() {

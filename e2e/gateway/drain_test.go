@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -191,38 +189,6 @@ func TestDrainEndsAtItsLimit(t *testing.T) {
 		}
 		return nil
 	})
-}
-
-// The data planes of 0.2.0 report no requests.
-func TestDrainEndsByItsTimerBehindOldDataPlanes(t *testing.T) {
-	gangwaytesting.Variant(t)
-	t.Parallel()
-	m := newModelWithLongStreams(t, withWorker(time.Minute))
-	m.gateway.Spec.GatewayClassName = classOfRelease(t, m.Namespace, "1fbed3a")
-	m.cutLongStreams(t)
-}
-
-// classOfRelease creates a GatewayClass whose data planes are those of an earlier commit.
-func classOfRelease(t *testing.T, name, commit string) gatewayv1.ObjectName {
-	t.Helper()
-	return classWith(t, name, map[string]string{"image": releaseImage(t, commit, "gangway-proxy")})
-}
-
-// releaseImage makes the binaries from an earlier commit available to the node, and returns their image name.
-func releaseImage(t testing.TB, commit string, programs ...string) string {
-	t.Helper()
-	tag := "release-" + commit
-	dir := filepath.Join(root, "bin", tag)
-	if err := errors.Join(os.RemoveAll(dir), os.Mkdir(dir, 0o755)); err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range programs {
-		program, err := os.ReadFile(filepath.Join(lastLine(command(t, "hack/build-release.sh", commit, name)), name))
-		if err := errors.Join(err, os.WriteFile(filepath.Join(dir, name), program, 0o755)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return "gangway:" + tag
 }
 
 // classWith creates a GatewayClass of Gangway with parameters.

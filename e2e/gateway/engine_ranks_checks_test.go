@@ -181,24 +181,6 @@ func (r *ranked) keepsChatsOnTheirRanks(t *testing.T) {
 	r.waitPickedFrom(t, r.ranks) // The engine has not seemed to ignore the rank.
 }
 
-// servesThroughAnUpgrade begins with data planes that leave the rank to the engine.
-func (r *ranked) servesThroughAnUpgrade(t *testing.T) {
-	before := r.pods(t)[0]
-	r.waitAllRanksWork(t, func() {
-		hits, possible := r.chat(t)
-		t.Logf("%d of %d possible tokens came from a cache", hits, possible)
-	})
-	s := startStreams(t, r.client(t), 2, "hello", time.Second)
-	// Without an image among the parameters of their class, the data planes get that of the control plane, as in an upgrade.
-	parameters := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: string(r.gateway.Spec.GatewayClassName)}}
-	edit(t, parameters, func(c *corev1.ConfigMap) { delete(c.Data, "image") })
-	r.waitPickedFrom(t, r.ranks)
-	s.wantAllComplete(t)
-	if now := r.pods(t)[0]; now.UID != before.UID || now.Status.ContainerStatuses[0].RestartCount > 0 {
-		t.Errorf("%s has restarted", now.Name)
-	}
-}
-
 // setPolicy sets some fields of the model's BackendLBPolicy. They end with the test.
 func (r *ranked) setPolicy(t *testing.T, spec gangwayv1alpha1.BackendLBPolicySpec) {
 	target := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.Group(workloadv1alpha1.GroupVersion.Group), Kind: workloadv1alpha1.ModelServingKind, Name: "llm"}

@@ -28,9 +28,7 @@ const (
 func TestVLLMWithRanksBehindOnePort(t *testing.T) {
 	gangwaytesting.Variant(t)
 	r := newRanked(t, vllmEngine(), 2, 0, realengine.RandomModel, "--data-parallel-size=2", oneAPIServer)
-	r.gateway.Spec.GatewayClassName = classOfRelease(t, r.GetNamespace(), releaseBeforeRanks)
 	r.deploy(t)
-	t.Run("data planes of 0.4.0 serve it until their upgrade", r.servesThroughAnUpgrade)
 	t.Run("chats stay on their ranks", r.keepsChatsOnTheirRanks)
 	t.Run("a frozen rank is avoided", r.avoidsAFrozenRank)
 	t.Run("a killed rank cuts no answer in silence", r.failsAllAnswersOfAKilledRank)

@@ -12,10 +12,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -77,27 +75,6 @@ func TestTheOnlyEngineIsReplacedAlthoughItFailsItsProbe(t *testing.T) {
 	setHealthCheck(t, m.Namespace, `{"interval": "500ms", "timeout": "1s", "replaceAfter": "5s"}`)
 	waitReplaced(t, &victim, "Recreating")
 	m.waitServed(t)
-}
-
-// The data planes of 0.2.0 know neither the check nor the filter with its key. The balancer shows that they have the policy.
-func TestOldDataPlanesServeUnderAPolicyWithChecks(t *testing.T) {
-	gangwaytesting.Variant(t)
-	t.Parallel()
-	m := newModel(t, withWorker(time.Second))
-	m.Name, m.Spec.Replicas = "chat", new(int32(2))
-	m.gateway.Spec.GatewayClassName = classOfRelease(t, m.Namespace, "1fbed3a")
-	create(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: "key", Labels: map[string]string{gangwayv1alpha1.LabelHealthCheck: "true"}},
-		StringData: map[string]string{"apiKey": "secret"},
-	})
-	kubectl(t, "apply", "--namespace="+m.Namespace, "--filename=config/samples/policies/backendlbpolicy-hang.yaml")
-	m.deploy(t)
-	c := httpClient(m.gateway, nil)
-	waitServers(t, "requests are spread", c, m.Status.Address, "alice", 2)
-	kubectl(t, "patch", "--namespace="+m.Namespace, "backendlbpolicy/chat", "--type=merge", `--patch={"spec": {
-		"healthCheck": {"apiKeySecret": "key"}, "queue": {"requestsPerServer": 1},
-		"loadBalancing": {"type": "ConsistentHash", "consistentHash": {"keyType": "Header", "headerName": "X-User"}}}}`)
-	waitServers(t, "a user has one server", c, m.Status.Address, "alice", 1)
 }
 
 // setHealthCheck changes fields of the sample.

@@ -22,7 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// halfUpgraded is a model behind a current data plane and a released data plane, which knows nothing of holds.
+// halfUpgraded is a model behind a current data plane and one of the last release.
 type halfUpgraded struct {
 	*guarded
 	current, released *corev1.Pod
@@ -31,7 +31,7 @@ type halfUpgraded struct {
 }
 
 func newHalfUpgraded(t *testing.T) *halfUpgraded {
-	image := releaseImage(t, "8633e0fe", "gangway-proxy")
+	image := lastReleaseImage(t, "gangway-proxy")
 	h := &halfUpgraded{guarded: newGuardedModel(t, newModel(t, withWorker(0)))}
 	kubectl(t, "patch", "-n", h.Namespace, "configmap/store", "-p", `{"data": {"replicas": "1"}}`)
 	h.awaitDataPlanes(t, "one data plane is left", func(_ context.Context, addresses []string) error {
@@ -101,7 +101,7 @@ func (h *halfUpgraded) activityDuring(t *testing.T, period time.Duration) error 
 	return gangwaytesting.Equal(before, h.activity(t))
 }
 
-func TestFailingVersionIsHeldBesideAReleasedDataPlane(t *testing.T) {
+func TestFailingVersionIsHeldBesideTheLastRelease(t *testing.T) {
 	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()

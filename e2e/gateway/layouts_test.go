@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -99,51 +97,4 @@ func TestAWorkerThatServesAndHangsIsReplacedWithItsEntry(t *testing.T) {
 			t.Errorf("Pod %s is new: %t", p.Name, isNew)
 		}
 	}
-}
-
-// releaseBeforeRanks is the commit of Gangway 0.4.0.
-const releaseBeforeRanks = "78b36623"
-
-// It replaces the manager, so it runs alone. The data planes stay those of the release.
-func TestAModelWithRanksKeepsItsPodsInAnUpgrade(t *testing.T) {
-	gangwaytesting.Variant(t)
-	m := newModelWithRanks(t, time.Second)
-	m.gateway.Spec.GatewayClassName = classOfRelease(t, m.Namespace, releaseBeforeRanks)
-	upgrade := installManagerOf(t, releaseBeforeRanks)
-	m.deploy(t)
-	restarts := func() map[types.UID]int32 {
-		all := map[types.UID]int32{}
-		for _, p := range m.pods(t) {
-			all[p.UID] = p.Status.ContainerStatuses[0].RestartCount
-		}
-		return all
-	}
-	pods, revision := restarts(), m.Status.UpdateRevision
-
-	m.keepsServing(t, 0, func() {
-		upgrade()
-		// Only the new manager can have planned this.
-		m.scale(t, 3)
-		m.waitSettled(t)
-	})
-	now := restarts()
-	for uid, count := range pods {
-		if restarted, exists := now[uid]; !exists || restarted != count {
-			t.Errorf("Pod %s was replaced or has restarted", uid)
-		}
-	}
-	if m.Status.UpdateRevision != revision {
-		t.Errorf("the revision has changed from %s to %s", revision, m.Status.UpdateRevision)
-	}
-	if out := m.plugin(t, "gateway explain "+m.Status.Address+"/v1/completions"); strings.Count(out, ":8000 (ranks 0-3)") != 3 {
-		t.Error("explain does not show the four ranks of each entry Pod")
-	}
-
-	// The data planes of the release reach the workers of a new layout too.
-	m.edit(t, func() {
-		m.server().Image += "-2"
-		m.server().Args = append(m.server().Args, "--data-parallel-hybrid-lb")
-	})
-	m.waitServed(t)
-	m.streamFromWorkers(t)()
 }

@@ -17,9 +17,6 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// releaseBeforeShares is the commit of Gangway 0.5.0, whose data planes know neither weight nor fallback.
-const releaseBeforeShares = "7a36acb"
-
 const halfOfChat = "aliases: [chat], weight: 50"
 
 func TestSharesFollowTheWeightsUnderStreams(t *testing.T) {
@@ -141,27 +138,5 @@ func TestASharedAliasOutlastsTheTroublesOfItsCanary(t *testing.T) {
 		v.Spec.Env, ref.Models, ref.Aliases, ref.Weight = []corev1.EnvVar{steadyTokens}, &[]string{"third"}, &[]string{"chat"}, new(int32(50))
 		create(t, v)
 		h.awaitAnswers(t, "chat", "third", "old")
-	})
-}
-
-func TestOldDataPlanesAnswerASharedAlias(t *testing.T) {
-	gangwaytesting.Variant(t)
-	requiresGangway(t)
-	t.Parallel()
-	g := makeGateway(namespace(t, nil), listener(nil))
-	g.Spec.GatewayClassName = classOfRelease(t, g.Namespace, releaseBeforeShares)
-	create(t, g)
-	h := sharedHostOn(t, g)
-	old, next := h.standIn(t, "old", "aliases: [chat], weight: 90, fallback: next"), h.standIn(t, "next", "aliases: [chat], weight: 10")
-	create(t, old.ModelServing)
-	h.awaitNames(t, "chat")
-	// A data plane that names the model is not of that release.
-	h.keepAsking(t, "chat", func(r reply) error { return r.answeredBy("") })
-	create(t, next.ModelServing)
-	h.awaitNames(t, "next")
-	old.patchRef(t, "weight: 0")
-	remove(t, old.ModelServing)
-	h.awaitOnEachPlane(t, "the remaining model answers", func(ctx context.Context, plane string) error {
-		return gangwaytesting.Equal(true, h.chat(ctx, plane, "chat", "hello").isFromPodOf("next"))
 	})
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
@@ -79,7 +78,6 @@ func (s *proxyStream) announce() {
 
 // setLoad stores the proxy Pod's load state and notifies the Observer. The per-model load expires after loadLifetime.
 func (s *proxyStream) setLoad(state demand.Stored) {
-	proxyfeature.Record(&state, s.features)
 	s.observe(func() {
 		s.load = state
 		if s.loadExpiry == nil {

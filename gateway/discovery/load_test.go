@@ -5,11 +5,8 @@ import (
 	"net"
 	"slices"
 	"testing"
-	"testing/synctest"
 	"time"
 
-	corev3 "github.com/envoyproxy/go-control-plane/envoy/config/core/v3"
-	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
@@ -17,7 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
-	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
@@ -119,23 +115,4 @@ func TestOnlyKnownAuditLogFailuresArePassedOnWhenTheyChange(t *testing.T) {
 		}
 		expect(t, "the reports", j.read(), "true:Refused", "true:ExportFailed", "true:")
 	})
-}
-
-// featureJournal notes in each Report whether the data plane sends keep-alives, and chooses among models.
-type featureJournal struct{ loadJournal }
-
-func (j *featureJournal) Report(r Report) {
-	j.add("%t %t", r.Load.SendsKeepAlives, r.Load.ChoosesModels)
-}
-
-func TestTheFirstReportHasTheFeaturesOfADataPlane(t *testing.T) {
-	for want, features := range map[string][]string{"false false": nil, "true false": {proxyfeature.KeepAlive.Name}, "false true": {proxyfeature.ModelChoice.Name}} {
-		synctest.Test(t, func(t *testing.T) {
-			f, j := newFixture(t), &featureJournal{}
-			f.Observer = j
-			f.delta(9).requests <- &discoveryv3.DeltaDiscoveryRequest{Node: &corev3.Node{Id: node.GetId(), ClientFeatures: features}, TypeUrl: clusters}
-			synctest.Wait()
-			expect(t, "a new connection", slices.Compact(j.read()), want)
-		})
-	}
 }

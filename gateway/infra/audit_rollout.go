@@ -39,8 +39,8 @@ const annotationAuditDestination = "gangway.dev/audit-destination"
 // auditReport is what a connected proxy Pod has reported about its audit log, as far as the rollout of a new
 // destination needs it.
 type auditReport struct {
-	hasReported, canSwitch bool
-	destination            string
+	hasReported, hasAuditLog bool
+	destination              string
 }
 
 func readAuditReport(lease *coordinationv1.Lease) (_ auditReport, isConnected bool) {
@@ -48,7 +48,7 @@ func readAuditReport(lease *coordinationv1.Lease) (_ auditReport, isConnected bo
 	if err != nil || !until.IsZero() {
 		return auditReport{}, false
 	}
-	return auditReport{r.Load.CanReport, r.Load.AuditLog.Process != "", r.Load.AuditLog.Destination}, true
+	return auditReport{r.Load.CanReport, r.Load.AuditLog.Enabled, r.Load.AuditLog.Destination}, true
 }
 
 // auditReportChanged reports whether a Lease update matters to the audit log rollout. It returns false for the frequent
@@ -105,26 +105,18 @@ func (r *reconciler) stageAuditLog(ctx context.Context, d *dataPlane) error {
 // stageAuditDestination confirms the wanted destination once the proxy Pods have switched to it. Until they have, it
 // puts the running Deployment's endpoint and Secret back into the parameters.
 func (d *dataPlane) stageAuditDestination(wanted auditlog.Destination, reports []auditReport, running *appsv1.Deployment) {
-	canSwitch := slices.ContainsFunc(reports, func(r auditReport) bool { return r.canSwitch })
-	isPending := slices.ContainsFunc(reports, func(r auditReport) bool { return !r.hasReported || r.canSwitch && r.destination != wanted.ID })
-	// A Gangway upgrade can arrive together with a wrong audit endpoint. So the configured image has to be fully rolled
-	// out before it counts as too old to switch the audit log's destination.
-	isImageTooOld := len(reports) > 0 && !canSwitch && !isPending && hasRolledOut(running, d.parameters.Image)
+	hasAuditLog := slices.ContainsFunc(reports, func(r auditReport) bool { return r.hasAuditLog })
+	isPending := slices.ContainsFunc(reports, func(r auditReport) bool { return !r.hasReported || r.hasAuditLog && r.destination != wanted.ID })
 	switch current := auditTargetOf(&running.Spec.Template.Spec); {
 	case d.auditDestination != nil && d.auditDestination.ID == wanted.ID:
-	case canSwitch && !isPending:
+	case hasAuditLog && !isPending:
 		d.auditDestination = &wanted
-	case isImageTooOld, current.Endpoint == "":
+	case current.Endpoint == "":
 		d.auditDestination = nil
 	default:
 		d.parameters.set(keyAuditEndpoint, current.Endpoint)
 		d.parameters.set(keyAuditSecret, current.Secret)
 	}
-}
-
-func hasRolledOut(d *appsv1.Deployment, image string) bool {
-	hasImage := slices.ContainsFunc(d.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return c.Image == image })
-	return hasImage && d.Status.ObservedGeneration == d.Generation && d.Status.UpdatedReplicas == d.Status.Replicas
 }
 
 // addAuditDestination adds the confirmed audit log destination, if any, to the proxy Pods' Secret.

@@ -24,7 +24,7 @@ import (
 func TestTheDeploymentKeepsItsEndpointUntilThePodsHaveSwitched(t *testing.T) {
 	const before, after = "https://before.example", "https://after.example"
 	old, wanted := auditlog.Target{Endpoint: before}.WithSecret("", nil), auditlog.Target{Endpoint: after}.WithSecret("", nil)
-	stays, switched, released := auditReport{true, true, old.ID}, auditReport{true, true, wanted.ID}, auditReport{hasReported: true}
+	stays, switched, withoutAuditLog := auditReport{true, true, old.ID}, auditReport{true, true, wanted.ID}, auditReport{hasReported: true}
 	for name, c := range map[string]struct {
 		reports          []auditReport
 		confirmed        *auditlog.Destination
@@ -34,11 +34,10 @@ func TestTheDeploymentKeepsItsEndpointUntilThePodsHaveSwitched(t *testing.T) {
 		"one Pod has not switched":    {[]auditReport{switched, stays}, &old, "new", before, old.ID},
 		"one Pod has not reported":    {[]auditReport{switched, {}}, &old, "new", before, old.ID},
 		"no Pod is connected":         {nil, &old, "new", before, old.ID},
-		"all Pods have switched":      {[]auditReport{switched, switched, released}, &old, "new", after, wanted.ID},
+		"all Pods have switched":      {[]auditReport{switched, switched, withoutAuditLog}, &old, "new", after, wanted.ID},
 		"a new Pod starts afterwards": {[]auditReport{switched, {}}, &wanted, "new", after, wanted.ID},
 		"no Pod since an upgrade":     {nil, nil, "new", before, ""},
-		"an upgrade from 0.8.0":       {[]auditReport{released}, nil, "0.8.0", before, ""},
-		"the image stays at 0.8.0":    {[]auditReport{released}, &old, "new", after, ""},
+		"no Pod has an audit log yet": {[]auditReport{withoutAuditLog}, nil, "old", before, ""},
 	} {
 		running := dataPlane{gateway: &gatewayv1.Gateway{}, parameters: mustParse(t, configData{keyAuditEndpoint: before, keyImage: c.runningImage}, nil)}
 		d := dataPlane{gateway: running.gateway, parameters: mustParse(t, configData{keyAuditEndpoint: after, keyImage: "new"}, nil), auditDestination: c.confirmed}

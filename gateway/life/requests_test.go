@@ -110,7 +110,7 @@ func versionsOf(b *ir.Backend) *balancing.Versions {
 }
 
 // serversOf returns the servers of a backend. It clears Draining for the servers of a failed version, because the
-// control plane sets that only for the proxy Pods of older releases.
+// control plane sets that only for Envoy.
 func (d *dataPlane) serversOf(b *ir.Backend) []balancing.Server {
 	list := slices.Clone(d.endpointsOf(b))
 	for i, s := range list {

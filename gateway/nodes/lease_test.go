@@ -2,7 +2,6 @@ package nodes
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,7 +13,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyerror"
 )
 
@@ -102,52 +100,5 @@ func TestAuditLogStateOutlastsAnotherReplicaAndALargeLoad(t *testing.T) {
 	state.Failure = ""
 	if got := store(t, lease, "b", true, demand.Stored{CanReport: true, ByModel: demand.Report{}, AuditLog: state}); got.AuditLog != state {
 		t.Errorf("after a report without a failure, got %+v", got.AuditLog)
-	}
-}
-
-// Control plane replicas of two releases read each other's Leases during an upgrade or a rollback.
-func TestLeasesOfEarlierReleasesKeepTheirFeatures(t *testing.T) {
-	inOrderOfRelease := []proxyfeature.Feature{
-		proxyfeature.KeepAlive, proxyfeature.AllowedClients, proxyfeature.ModelChoice, proxyfeature.UserBudget, proxyfeature.CacheIsolation,
-	}
-	for count, released := range map[int]string{
-		0: `{"load":{},"reportsLoad":true}`,
-		1: `{"load":{},"reportsLoad":true,"sendsKeepAlives":true}`,
-		3: `{"load":{},"reportsLoad":true,"sendsKeepAlives":true,"checksAllowedClients":true,"choosesModels":true}`,
-		4: `{"load":{},"reportsLoad":true,"sendsKeepAlives":true,"checksAllowedClients":true,"choosesModels":true,"checksUserBudgets":true}`,
-		5: `{"load":{},"reportsLoad":true,"sendsKeepAlives":true,"checksAllowedClients":true,"choosesModels":true,"checksUserBudgets":true,"isolatesCaches":true}`,
-	} {
-		old := &coordinationv1.Lease{}
-		old.Annotations = map[string]string{Annotation: released}
-		report, _, err := Read(old)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var announced []string
-		for i, f := range inOrderOfRelease {
-			if got := proxyfeature.Has(&report.Load, f); got != (i < count) {
-				t.Errorf("Has(%s, %s) = %t", released, f.Name, got)
-			}
-			if i < count {
-				announced = append(announced, f.Name)
-			}
-		}
-
-		lease, load := &coordinationv1.Lease{}, demand.Stored{CanReport: true, ByModel: demand.Report{}}
-		proxyfeature.Record(&load, announced)
-		store(t, lease, "a", true, load)
-		if got := lease.Annotations[Annotation]; got != released {
-			t.Errorf("%q is stored as %s, want %s", announced, got, released)
-		}
-	}
-}
-
-func TestFeaturesSurviveAnOversizedLoadReport(t *testing.T) {
-	lease, load := &coordinationv1.Lease{}, demand.Stored{CanReport: true, ByModel: demand.Report{strings.Repeat("m", maxSize): {Requests: busy}}}
-	load.Features, load.SendsKeepAlives = []string{"gangway.dev/added"}, true
-	store(t, lease, "a", true, load)
-	const want = `{"reportsLoad":true,"loadTooLarge":true,"features":["gangway.dev/added"],"sendsKeepAlives":true}`
-	if got := lease.Annotations[Annotation]; got != want {
-		t.Errorf("the Lease contains %.200s, want %s", got, want)
 	}
 }

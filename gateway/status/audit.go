@@ -211,7 +211,7 @@ func (a *auditLog) checkEnabled() (reason, message string) {
 	case !a.isWanted:
 		message += " The parameters no longer set auditLogEndpoint."
 	case a.updateProblem == "":
-		message += " Wait for the rolling update. If the new Pods do not start, check that their image is version 0.8.0 or later."
+		message += " Wait for the rolling update, and check that the new Pods start."
 	}
 	return conditions.ReasonNotRecording, message
 }

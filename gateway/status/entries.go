@@ -82,10 +82,6 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 		if err != nil {
 			return reconcile.Result{}, err
 		}
-		recheckReleases, err := w.addOlderDataPlanes(ctx, result, o, ours)
-		if err != nil {
-			return reconcile.Result{}, err
-		}
 		current := entriesOf(o)
 		next := w.mergeEntries(current, ours, kind.limit)
 		if !equality.Semantic.DeepEqual(current, next) {
@@ -94,7 +90,7 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
-		return reconcile.Result{RequeueAfter: sooner(sooner(recheck, recheckSlots), recheckReleases)}, nil
+		return reconcile.Result{RequeueAfter: sooner(recheck, recheckSlots)}, nil
 	}
 }
 

@@ -156,21 +156,3 @@ func (b storeBed) disconnect(ago time.Duration) {
 		b.Fatal(err)
 	}
 }
-
-func TestAValkeyFailureDoesNotDelayTheCheckForOlderProxyPods(t *testing.T) {
-	t.Parallel()
-	b := newStoreBed(t)
-	b.report("1", valkeyerror.Unreachable)
-	b.expectFailure("True Unreachable")
-	b.disconnect(0)
-	b.change(b.policy, func() {
-		if err := yaml.UnmarshalStrict([]byte(`{apiKeys: {secret: keys}, allowedClients: [a]}`), &b.policy.Spec); err != nil {
-			t.Fatal(err)
-		}
-	})
-	b.publishWithStore("redis://valkey")
-	b.expect(b.policy, b.conditions, "Accepted", "which is older than")
-	if result, err := b.writer.ReconcileTokenPolicy(t.Context(), b.policy); err != nil || result.RequeueAfter != 5*time.Second {
-		t.Errorf("the next check is in %s, want 5s: %v", result.RequeueAfter, err)
-	}
-}

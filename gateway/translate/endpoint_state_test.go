@@ -146,10 +146,6 @@ func TestAPodOnStandbyRemainsAsADrainingServer(t *testing.T) {
 	r.expectSettings("when the Pod on standby has a failed version", "{ true [] []}", describeStanding)
 	r.judge(nil)
 
-	r.change(0, func(pod *corev1.Pod) { pod.Labels[names.LabelServing] = names.EntryValue })
-	r.expectDraining("after an earlier manager has restored the label", "[false false]")
-
-	r.change(0, putOnStandby)
 	r.change(0, func(pod *corev1.Pod) { pod.Status.Conditions = nil })
 	r.expectServers("after the node has stopped", "10.0.0.2:9000")
 }

@@ -1,7 +1,6 @@
 package translate
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -21,8 +20,7 @@ func TestWhichDataPlanesGetTheHTTPProxy(t *testing.T) {
 	base, gateway := readResources(t, "testdata/cluster.yaml", "testdata/aiservices.in.yaml"), types.NamespacedName{Namespace: "demo", Name: "llm"}
 	translator := New(Options{ControllerName: controllerName})
 	const feature = "gangway.dev/filter/"
-	ofEarlierRelease := []string{feature + aiservice.Filter}
-	current := append(slices.Clip(ofEarlierRelease), feature+egress.ProxyFilter, feature+egress.LoginFilter)
+	current := []string{feature + aiservice.Filter, feature + egress.ProxyFilter, feature + egress.LoginFilter}
 	for name, c := range map[string]struct {
 		change                       func(*input.Resources)
 		features                     []string
@@ -32,7 +30,6 @@ func TestWhichDataPlanesGetTheHTTPProxy(t *testing.T) {
 		"another namespace":  {func(r *input.Resources) { r.HTTPProxy = proxyFor("other") }, current, true, true, false},
 		"no proxy":           {func(r *input.Resources) { r.HTTPProxy = egress.Proxy{} }, current, true, false, false},
 		"no provider":        {func(r *input.Resources) { r.Policies = nil }, current, false, false, false},
-		"an earlier release": {func(*input.Resources) {}, ofEarlierRelease, true, false, false},
 		"Envoy": {func(r *input.Resources) {
 			r.Parameters = map[types.NamespacedName]map[string]string{gateway: {"proxy": "envoy"}}
 		}, []string{xds.EnvoyFeature}, false, false, false},

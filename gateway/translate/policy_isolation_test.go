@@ -101,7 +101,7 @@ func TestARouteIsClosedWhereCachesCannotBeIsolated(t *testing.T) {
 			got = fmt.Sprint(accepted.Status, ": ", accepted.Message)
 		}
 		route := result.Snapshots[gateway].Tables[0].Hosts[0].Routes[0]
-		// A reference that is not optional makes a proxy Pod of an older release close the route.
+		// A reference that is not optional makes a proxy without the filter close the route.
 		isRequired := slices.Contains(route.Filters, ir.FilterRef{Name: tokenpolicy.CacheIsolationFilter, Policy: "TokenPolicy/demo/tested"})
 		isAccepted := strings.HasPrefix(want, "True")
 		if !strings.HasPrefix(got, want) || isRequired != isAccepted || (route.Closed == "") != isAccepted {

@@ -27,7 +27,6 @@ func (m *splitModel) settings() *balancing.Settings {
 func TestEachServerHasTheSizeOfItsRoleAndRevision(t *testing.T) {
 	m := newSplitModel(t)
 	m.setQueue(gangwayv1alpha1.BackendQueue{})
-	// Data planes of 0.3.0 read only RequestsPerServer, and have no queue if it is 0.
 	if q := m.settings().Queue; !q.FollowsEngines || q.RequestsPerServer != demand.Guess.Slots {
 		t.Errorf("without Pods, the queue is %+v", q)
 	}

@@ -14,18 +14,17 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 )
 
-// filterFeature is the prefix of the xDS client features with which a proxy announces the filters that it supports. The
+// FilterFeature is the prefix of the xDS client features with which a proxy announces the filters that it supports. The
 // filter's name follows the prefix.
-const filterFeature = proxyfeature.FilterPrefix
+const FilterFeature = "gangway.dev/filter/"
 
 // routeFilter is a built-in feature that a proxy must support in order to serve the routes that use it.
 type routeFilter struct {
 	name string
 	// assumed is true if proxies that do not announce any filters are assumed to support this one. Those proxies are
-	// Envoy and the first release of gangway-proxy.
+	// Envoy and gRPC clients.
 	assumed  bool
 	neededBy func(*ir.Route) bool
 }
@@ -59,13 +58,13 @@ func (r *Resources) variantOf(features []string) variant {
 		if i > 0 && f.Name == r.filters.sources[i-1].Name {
 			continue
 		}
-		if has := slices.Contains(features, filterFeature+f.Name) || v.envoy && slices.Contains(envoyFilters, f.Name); !has {
+		if has := slices.Contains(features, FilterFeature+f.Name) || v.envoy && slices.Contains(envoyFilters, f.Name); !has {
 			v.unknown += " " + f.Name + " "
 		}
 	}
-	namesFilters := slices.ContainsFunc(features, func(f string) bool { return strings.HasPrefix(f, filterFeature) })
+	namesFilters := slices.ContainsFunc(features, func(f string) bool { return strings.HasPrefix(f, FilterFeature) })
 	for i, f := range routeFilters {
-		if has := slices.Contains(features, filterFeature+f.name) || f.assumed && !namesFilters; !has {
+		if has := slices.Contains(features, FilterFeature+f.name) || f.assumed && !namesFilters; !has {
 			v.missing |= 1 << i
 		}
 	}

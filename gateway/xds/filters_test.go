@@ -54,7 +54,7 @@ func TestRouteIsNotServedWithoutItsFilter(t *testing.T) {
 		features := []string{VirtualHostsFeature}
 		for _, f := range routeFilters {
 			if f.name != missing.name {
-				features = append(features, filterFeature+f.name)
+				features = append(features, FilterFeature+f.name)
 			}
 		}
 		all, own := setsFor(t, s, features...)
@@ -77,14 +77,14 @@ func TestRouteIsNotServedWithoutItsFilter(t *testing.T) {
 		}
 	}
 	if all, own := setsFor(t, s, VirtualHostsFeature); own[resource.VirtualHostType].Version != all[resource.VirtualHostType].Version {
-		t.Error("gangway-proxy 0.1.0 names no filters, and does not get the routes with those that it has")
+		t.Error("a client that names no filters does not get the routes with the assumed ones")
 	}
 }
 
-// Data planes of an earlier version run during each upgrade, and for as long as the parameters have their image.
+// Proxy Pods of the last release run during each upgrade, and for as long as the parameters have their image.
 func TestReleasedProxyKnowsAllFieldsThatItGets(t *testing.T) {
 	var known map[string][]string
-	data, err := os.ReadFile("testdata/proxy-0.1.0.yaml")
+	data, err := os.ReadFile("testdata/released-proxy-fields.yaml")
 	if err == nil {
 		err = yaml.UnmarshalStrict(data, &known)
 	}
@@ -103,7 +103,7 @@ func TestReleasedProxyKnowsAllFieldsThatItGets(t *testing.T) {
 				return protorange.Break
 			}
 			if !slices.Contains(fields, string(f.Name())) {
-				t.Errorf("%s: gangway-proxy 0.1.0 refuses %s; send it only to data planes with a client feature, see routeFilters", file, f.FullName())
+				t.Errorf("%s: a released proxy may reject %s; send it only to data planes with a client feature, see routeFilters", file, f.FullName())
 			}
 			return nil
 		}

@@ -27,7 +27,7 @@ func TestOnlyDataPlanesWithAFilterGetItsRoutesAndCredentials(t *testing.T) {
 		Endpoints: []ir.Endpoints{{Backend: "a"}},
 		Filters:   []ir.Filter{{Name: "guard", Policy: "p", Secret: []byte("key")}},
 	}
-	for feature, has := range map[string]bool{"": false, filterFeature + "cors": false, EnvoyFeature: false, filterFeature + "guard": true} {
+	for feature, has := range map[string]bool{"": false, FilterFeature + "cors": false, EnvoyFeature: false, FilterFeature + "guard": true} {
 		_, sets := setsFor(t, s, VirtualHostsFeature, feature)
 		var statuses []uint32
 		for _, r := range decode(t, sets[resource.VirtualHostType].Resources[0]).(*routev3.VirtualHost).GetRoutes() {

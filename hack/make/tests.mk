@@ -39,7 +39,7 @@ unit-go: unit-short simulations need-prometheus ## After unit-short and simulati
 	$(GOTEST) -run='^TestSimulation$$' ./plan -first-seed=301 -seeds=$(call with_variants,3000,700)
 	$(GOTEST) -run='^TestLives$$' ./gateway/life -seed=21 -seeds=$(call with_variants,580,80)
 	$(GOTEST) -run='^TestLives$$|OrdinaryDays|Size|KeepsItsReplicas' ./proxy/internal/simulation -seed=9 -seeds=8
-	$(GOTEST) -run='HeldOutShapes|Release[0-9]' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
+	$(GOTEST) -run='HeldOutShapes|LastRelease' ./proxy/internal/load/autoscalingtest ./cmd/gangway-proxy
 	promtool test rules config/*/rules_test.yaml
 
 manual: need-assets ## The tests of envtest that compare a page of the manual with the code

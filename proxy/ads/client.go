@@ -104,7 +104,7 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 	}
 	for _, typeURL := range types {
 		if err := stream.Send(&discoveryv3.DeltaDiscoveryRequest{
-			Node:    &corev3.Node{Id: c.Node, UserAgentName: xds.ProxyUserAgent, ClientFeatures: append(knownfilters.Features(), xds.VirtualHostsFeature)},
+			Node:    &corev3.Node{Id: c.Node, UserAgentName: xds.ProxyUserAgent, ClientFeatures: knownfilters.Features()},
 			TypeUrl: typeURL, ResourceNamesSubscribe: []string{"*"}, InitialResourceVersions: c.current.versions(typeURL),
 		}); err != nil {
 			// Recv returns the reason for the failure.

@@ -204,7 +204,7 @@ func unsupported(m protoreflect.Message) (path string) {
 }
 
 // gangwayMetadata returns the named value from a resource's "gangway.dev" metadata. The control plane puts Gangway's
-// own settings there, where Envoy and older proxies ignore them.
+// own settings there, where Envoy ignores them.
 func gangwayMetadata(m *corev3.Metadata, name string) *structpb.Value {
 	return m.GetFilterMetadata()["gangway.dev"].GetFields()[name]
 }

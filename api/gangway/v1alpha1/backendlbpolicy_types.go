@@ -113,7 +113,7 @@ type BackendLBPolicySpec struct {
 type RequestQuarantine struct {
 	// Enabled turns the quarantine on or off. If you set this field to false, the proxy Pods forget the requests that
 	// crashed the backend's servers, and a single request can crash all of these servers. To clear the quarantine, set
-	// this field to false and then back to true. Proxy Pods from earlier releases ignore this field.
+	// this field to false and then back to true.
 	// Since: Gangway 0.9.0.
 	// +optional
 	// +kubebuilder:default=true

@@ -364,9 +364,8 @@ spec:
                       this field to false, the proxy Pods forget the requests that
                       crashed the backend''s servers, and a single request can crash
                       all of these servers. To clear the quarantine, set this field
-                      to false and then back to true. Proxy Pods from earlier releases
-                      ignore this field. Since: Gangway 0.9.0. Default: true. Example:
-                      false'
+                      to false and then back to true. Since: Gangway 0.9.0. Default:
+                      true. Example: false'
                     example: false
                     type: boolean
                 type: object

@@ -6,14 +6,10 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
-	"regexp"
 	"strconv"
 	"strings"
 	"syscall"
 )
-
-// oldDevice matches the devices that a killed run of Gangway 0.1.0 leaves behind.
-var oldDevice = regexp.MustCompile(`^gangway[0-9a-f]{4}$`)
 
 // router returns the name of the namespace that connects the Pods with each other and with this machine. The machine itself
 // may not forward packets, for example if it runs Docker. The device that leads to a namespace has the same name.
@@ -95,7 +91,7 @@ func (n *network) removeNamespaces(ctx context.Context) error {
 	}
 	// The routes to all Pods go with the devices, which the kernel would remove only later.
 	for _, device := range devices {
-		if device.Name == n.router() || oldDevice.MatchString(device.Name) {
+		if device.Name == n.router() {
 			if _, err := ip(ctx, "", "link", "del", device.Name); err != nil {
 				return err
 			}

@@ -47,8 +47,6 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 		for j, n := range asked {
 			all.Go(func() {
 				servers, err := trafficstats.ReadBacklogs(ctx, s.adminAddress(n), b.Name, name)
-				// A proxy Pod of an earlier release lists all servers, including the avoided servers.
-				servers = slices.DeleteFunc(servers, func(s adminapi.Backlog) bool { return slices.Contains(b.Avoided, s.Server) })
 				b.DataPlanes[j] = adminapi.Backlogs{Pod: n.Pod, Servers: servers}
 				if err != nil {
 					b.DataPlanes[j].Problem = fmt.Sprintf("the load from proxy Pod %s is unavailable: %s", n.Pod, err)

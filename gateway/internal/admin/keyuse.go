@@ -3,7 +3,6 @@ package admin
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -60,13 +59,9 @@ func (s *Server) askKeyUse(ctx context.Context, n adminapi.Node) (report adminap
 		return report, err
 	}
 	defer response.Body.Close()
-	switch response.StatusCode {
-	case http.StatusOK:
-		err = json.NewDecoder(io.LimitReader(response.Body, maxOwnCounts)).Decode(&report)
-		return report, err
-	case http.StatusNotFound:
-		return report, errors.New("it runs a release before 0.9.0; upgrade its image")
-	default:
+	if response.StatusCode != http.StatusOK {
 		return report, fmt.Errorf("it responded with status %d", response.StatusCode)
 	}
+	err = json.NewDecoder(io.LimitReader(response.Body, maxOwnCounts)).Decode(&report)
+	return report, err
 }

@@ -22,7 +22,7 @@ func TestKeyUseIsCompleteOnlyIfEveryProxyPodRecords(t *testing.T) {
 	a := pod("a", `"a"`, 1)
 	for want, pods := range map[string][]http.HandlerFunc{
 		`^{"keys":{"k":{"lastUsed":"2026-12-02T00:00:00Z","recordedSince":"2026-11-02T00:00:00Z"}}}`: {pod("b", `"a", "b"`, 2), a},
-		incomplete + `.*plane-1 .* before 0.9.0`:                                                     {a, http.NotFound},
+		incomplete + `.*plane-1 .* status 404`:                                                       {a, http.NotFound},
 		incomplete + `.*stopped without saving`:                                                      {pod("a", `"a", "crashed"`, 1)},
 		incomplete + `,"problems":\["no Valkey"\]`:                                                   {a, fixed(`{"problems": ["no Valkey"]}`)},
 		incomplete + `}`:                        {a, fixed(`{"keys": {}}`)},

@@ -118,14 +118,13 @@ func describeServers(e *adminapi.Explanation) string {
 	return text
 }
 
-func TestExplainHasOnlyTheLoadOfTheServersOfAName(t *testing.T) {
+func TestExplainAsksForTheLoadOfTheServersOfAName(t *testing.T) {
 	asked := make(chan string, 1)
-	// It answers as a data plane of an earlier release does, with all servers.
 	plane := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == adminapi.BacklogsPath {
 			asked <- r.URL.Query().Get("model")
 		}
-		_ = json.NewEncoder(w).Encode([]adminapi.Backlog{{Server: "10.0.0.1:80"}, {Server: "10.0.0.2:80"}, {Server: "10.0.0.3:80"}})
+		_ = json.NewEncoder(w).Encode([]adminapi.Backlog{{Server: "10.0.0.2:80"}, {Server: "10.0.0.3:80"}})
 	}))
 	defer plane.Close()
 	s := serverWithDataPlane(t, plane, &balancing.Settings{Names: renamed("10.0.0.1", "10.0.0.2 10.0.0.3")})

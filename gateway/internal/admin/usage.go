@@ -93,10 +93,6 @@ func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked 
 	budget := &io.LimitedReader{N: maxOwnCounts}
 	for _, n := range nodes {
 		response, err := s.askUsage(ctx, n, asked)
-		lacksUsers := errors.Is(err, errNoUsers)
-		if lacksUsers {
-			response, err = s.askWithoutUsers(ctx, n, asked)
-		}
 		if _, appliesToAll := errors.AsType[*failure](err); appliesToAll {
 			return nil, err
 		}
@@ -112,9 +108,6 @@ func (s *Server) collectUsage(ctx context.Context, nodes []adminapi.Node, asked 
 			return nil, fmt.Errorf("read the usage from proxy Pod %s: %w", n.Pod, err)
 		}
 		reports = append(reports, report)
-		if lacksUsers {
-			usage.Problems = append(usage.Problems, fmt.Sprintf("the requests through proxy Pod %s appear in the rows without a user: %s", n.Pod, errNoUsers))
-		}
 	}
 	switch {
 	case len(reports) == 0 && len(usage.Problems) == 0:
@@ -135,21 +128,6 @@ func syncedFirst(nodes []adminapi.Node) []adminapi.Node {
 	return append(synced, slices.DeleteFunc(nodes, isSynced)...)
 }
 
-var errNoUsers = errors.New("it runs a release before 0.7.0, which does not track users; upgrade its image")
-
-// askWithoutUsers asks a proxy Pod of a release before 0.7.0 for its own counts without the per-user breakdown, so that
-// the clients' totals stay complete. It rejects the response if the Pod read it from Valkey, because that response
-// would hide the users that newer proxy Pods have stored.
-func (s *Server) askWithoutUsers(ctx context.Context, n adminapi.Node, q spending.Query) (*http.Response, error) {
-	q.ByUser = false
-	response, err := s.askUsage(ctx, n, q)
-	if err == nil && response.Header.Get(adminapi.StoredHeader) != "" {
-		_ = response.Body.Close()
-		return nil, errNoUsers
-	}
-	return response, err
-}
-
 // askUsage requests usage data from one proxy Pod. The error is a *failure if every other proxy Pod would respond with
 // the same error.
 func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query) (*http.Response, error) {
@@ -161,13 +139,8 @@ func (s *Server) askUsage(ctx context.Context, n adminapi.Node, q spending.Query
 		return response, nil
 	}
 	defer response.Body.Close()
-	if response.StatusCode == http.StatusBadRequest && q.ByUser { // Only the breakdown by user can be the cause, because all releases accept the rest of the query.
-		return nil, errNoUsers
-	}
 	text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10)) // After a read error, a partial reason is better than none.
 	switch reason := strings.TrimSpace(string(text)); response.StatusCode {
-	case http.StatusNotFound:
-		return nil, errors.New("it runs a release before 0.5.0, which does not track usage; upgrade its image")
 	case http.StatusServiceUnavailable, http.StatusUnprocessableEntity:
 		return nil, fail(response.StatusCode, "%s", reason)
 	default:

@@ -4,11 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -36,14 +34,7 @@ func serverWithPlanesFor(t *testing.T, file string, planes ...http.HandlerFunc) 
 		if q.Gateway != "demo/llm" || r.URL.Path != adminapi.KeyUsePath && (err != nil || !q.ByClient || q.ByModel) {
 			t.Errorf("a data plane is asked for %s: %v", r.URL, err)
 		}
-		response := httptest.NewRecorder()
-		planes[asked.Load()](response, r)
-		if response.Code != http.StatusBadRequest { // A data plane that refuses a query is asked again, without users.
-			asked.Add(1)
-		}
-		maps.Copy(w.Header(), response.Header())
-		w.WriteHeader(response.Code)
-		_, _ = response.Body.WriteTo(w)
+		planes[asked.Add(1)-1](w, r)
 	}))
 	t.Cleanup(all.Close)
 	live := &kubetest.Cache{}
@@ -73,7 +64,7 @@ func TestUsageOfSeveralDataPlanes(t *testing.T) {
 	endless := func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, strings.Repeat(" ", maxOwnCounts+1))
 	}
-	const tooOld = "the usage from proxy Pod plane-0 is unavailable: it runs a release before 0.5.0, which does not track usage; upgrade its image"
+	const unavailable = "the usage from proxy Pod plane-0 is unavailable: it responded with status 404: 404 page not found"
 	for name, test := range map[string]struct {
 		planes []http.HandlerFunc
 		want   string
@@ -81,9 +72,9 @@ func TestUsageOfSeveralDataPlanes(t *testing.T) {
 		"own counts add up":              {[]http.HandlerFunc{own, answer(false, "0.2", 1)}, "2 requests for 0.3, stored false, since day 1 []"},
 		"a store counts once":            {[]http.HandlerFunc{stored, stored}, "1 requests for 7, stored true, since day 3 []"},
 		"a rollout to a store":           {[]http.HandlerFunc{own, stored}, "1 requests for 7, stored true, since day 3 []"},
-		"an upgrade with a store":        {[]http.HandlerFunc{http.NotFound, stored}, "1 requests for 7, stored true, since day 3 []"},
-		"an upgrade without a store":     {[]http.HandlerFunc{http.NotFound, own}, "1 requests for 0.1, stored false, since day 2 [" + tooOld + "]"},
-		"only an earlier release":        {[]http.HandlerFunc{http.NotFound}, "503 " + tooOld},
+		"a failing Pod with a store":     {[]http.HandlerFunc{http.NotFound, stored}, "1 requests for 7, stored true, since day 3 []"},
+		"a failing Pod without a store":  {[]http.HandlerFunc{http.NotFound, own}, "1 requests for 0.1, stored false, since day 2 [" + unavailable + "]"},
+		"only a failing Pod":             {[]http.HandlerFunc{http.NotFound}, "503 " + unavailable},
 		"a store that is down":           {[]http.HandlerFunc{own, down}, "503 usage cannot be read from Valkey"},
 		"more than a control plane adds": {[]http.HandlerFunc{endless}, "422 read the usage from proxy Pod plane-0: the usage data is larger than 32 MiB"},
 		"no data plane":                  {nil, "503 usage is read through proxy Pods, and none is running"},
@@ -104,28 +95,14 @@ func TestUsageOfSeveralDataPlanes(t *testing.T) {
 	}
 }
 
-func TestUsersWhileDataPlanesAreUpgraded(t *testing.T) {
-	answer := func(stored bool, user string) http.HandlerFunc {
-		return func(w http.ResponseWriter, r *http.Request) {
-			if strings.Contains(r.FormValue("by"), adminapi.ByUser) != (user != "") {
-				w.WriteHeader(http.StatusBadRequest)
-				return
-			}
-			if stored {
-				w.Header().Set(adminapi.StoredHeader, "true")
-			}
-			fmt.Fprintf(w, `{"rows":[{"client":"research","user":%q,"requests":1}]}`, user)
+func TestTheUsersOfSeveralDataPlanesAddUp(t *testing.T) {
+	own := func(w http.ResponseWriter, r *http.Request) {
+		if strings.Contains(r.FormValue("by"), adminapi.ByUser) {
+			fmt.Fprint(w, `{"rows":[{"client":"research","user":"alice","requests":1}]}`)
 		}
 	}
-	earlier, earlierStored := answer(false, ""), answer(true, "")
-	for want, planes := range map[string][]http.HandlerFunc{
-		`^{"rows":.{"client":"research","user":"alice","requests":1}.}$`:                             {earlierStored, answer(true, "alice")},
-		`^{"error":".*plane-0.*before 0.7.0`:                                                         {earlierStored},
-		`"research","requests":1,.*"alice","requests":2,.*plane-0 appear in the rows without a user`: {earlier, answer(false, "alice"), answer(false, "alice")},
-	} {
-		got := call(serverWithPlanes(t, planes...), usageOfDecember+",user").Body.String()
-		if !regexp.MustCompile(want).MatchString(got) {
-			t.Errorf("got %s, want %s", got, want)
-		}
+	got := call(serverWithPlanes(t, own, own), usageOfDecember+",user").Body.String()
+	if want := `"user":"alice","requests":2,`; !strings.Contains(got, want) {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }

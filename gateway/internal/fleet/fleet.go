@@ -106,7 +106,7 @@ func reports(planes []Plane) []demand.Plane {
 		case deleted == nil && !isReady(p.pod):
 			next.Missing = "is not ready"
 		case !p.Load.CanReport:
-			next.Missing = "has not reported its requests; Envoy and releases before 0.3.0 do not send reports"
+			next.Missing = "has not reported its requests; Envoy does not send reports"
 		case p.Load.TooLarge:
 			next.Missing = "sent a report that is too large for its Lease; split its models across more Gateways"
 		case p.Load.ByModel == nil:

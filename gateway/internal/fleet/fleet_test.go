@@ -254,7 +254,7 @@ func TestMissingReportsAreNamed(t *testing.T) {
 		open    int
 	}{
 		"none":            {func(*bed) {}, "", 6},
-		"release 0.2.0":   {func(b *bed) { b.write("b", "replica", `{"version":"1","healthy":true,"demand":{"`+qwen+`":"Idle"}}`) }, "before 0.3.0", 1},
+		"never reported":  {func(b *bed) { b.write("b", "replica", `{"version":"1","healthy":true,"demand":{"`+qwen+`":"Idle"}}`) }, "has not reported its requests", 1},
 		"killed":          {func(b *bed) { b.write("b", "", busy) }, "ai/b is not connected", 1},
 		"frozen":          {func(b *bed) { b.write("b", "replica", `{"reportsLoad":true}`) }, "ai/b has stopped reporting", 1},
 		"lost replica":    {func(b *bed) { b.write("b", "lost", busy) }, "ai/b is not connected", 1},
@@ -321,7 +321,7 @@ func TestADrainEndsWhenAllDataPlanesConfirmIt(t *testing.T) {
 		time.Sleep(time.Minute)
 		b.expect("still no answer", back, b.servers())
 		b.write("b", "replica", `{}`)
-		b.expect("nothing is awaited from an older release", time.Time{}, b.servers().MissingSince)
+		b.expect("nothing is awaited from a Pod that has never reported", time.Time{}, b.servers().MissingSince)
 
 		b.report("llm", "b", left(0))
 		ended := &podreport.Report{Draining: map[string]int{key: 0}}

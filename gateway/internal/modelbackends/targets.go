@@ -30,11 +30,9 @@ func Targets(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRe
 	return targets, nil
 }
 
-// IsStandby reports whether the manager has taken a working Pod out of service because its node is being terminated. A
-// Pod that has the serving label is not on standby even if it has the standby annotation, because a manager before
-// 0.8.0 restores the label without removing the annotation.
+// IsStandby reports whether the manager has taken a working Pod out of service because its node is being terminated.
 func IsStandby(pod *corev1.Pod) bool {
-	return pod.Annotations[podreport.AnnotationStandby] != "" && pod.Labels[names.LabelServing] == ""
+	return pod.Annotations[podreport.AnnotationStandby] != ""
 }
 
 // ServingValue returns the value of a Pod's serving label, or the value that the Pod would have if it were not on standby.

@@ -63,7 +63,7 @@ func idleCondition(reports []ProxyReport, isAtZero bool, idle time.Duration) met
 			missing = cmp.Or(missing, fmt.Sprintf("proxy Pod %s is not connected to the control plane", p.Name))
 		case p.State == "" && p.Configured:
 			// Requests through this proxy Pod could not scale the model up again.
-			return running(reasonReportMissing, fmt.Sprintf("proxy Pod %s does not report requests for it; if this persists, update the Pod's image", p.Name))
+			return running(reasonReportMissing, fmt.Sprintf("proxy Pod %s does not report requests for it; if this persists, run kubectl gangway gateway nodes", p.Name))
 		case p.State != demand.Idle:
 			missing = cmp.Or(missing, fmt.Sprintf("proxy Pod %s has not yet observed it serving for %s without a request", p.Name, idle))
 		}

@@ -22,7 +22,7 @@ func TestIdleCondition(t *testing.T) {
 		"one has never connected":  {[]ProxyReport{idle, {}}, reasonReportMissing, reasonIdle},
 		"one is disconnected":      {[]ProxyReport{idle, {State: demand.Idle, Configured: true}}, reasonReportMissing, reasonIdle},
 		"one has just reconnected": {[]ProxyReport{idle, {Replica: "b"}}, reasonReportMissing, reasonIdle},
-		"one is too old to report": {[]ProxyReport{idle, reporting("")}, reasonReportMissing, reasonReportMissing},
+		"one lacks the model":      {[]ProxyReport{idle, reporting("")}, reasonReportMissing, reasonReportMissing},
 		"none runs":                {nil, reasonReportMissing, reasonIdle},
 	} {
 		for asleep, want := range map[bool]string{false: tc.ifAwake, true: tc.ifAsleep} {

@@ -26,8 +26,8 @@ func combineReports(reports []ProxyReport, idle time.Duration) swapping.Demand {
 	for _, p := range reports {
 		use, since := demand.ParseUse(p.Use)
 		sum.LacksReports = sum.LacksReports || p.Replica == "" || rank[use] == 0
-		// A proxy Pod from an earlier release reports no Use, but may be buffering requests.
-		if use == "" && (p.State == demand.Active || p.State == "" && p.Configured) {
+		// A proxy Pod that has not received yieldSeconds yet reports no Use, but may be buffering requests.
+		if use == "" && p.State == demand.Active {
 			use = demand.Wanted
 		}
 		if rank[use] > rank[sum.Use] {

@@ -18,22 +18,22 @@ func TestCombineReports(t *testing.T) {
 	}
 	released, disconnected := says(demand.Released, early), says(demand.Released, early)
 	disconnected.Replica = ""
-	old := func(state string) ProxyReport { return ProxyReport{State: state, Replica: "a", Configured: true} }
+	lagging := func(state string) ProxyReport { return ProxyReport{State: state, Replica: "a", Configured: true} }
 	for name, test := range map[string]struct {
 		reports []ProxyReport
 		want    swapping.Demand
 	}{
-		"all have released it":       {[]ProxyReport{says(demand.Released, late), released}, swapping.Demand{Use: demand.Released, Since: late}},
-		"one has not confirmed":      {[]ProxyReport{released, says(demand.Spare, early)}, swapping.Demand{Use: demand.Spare, Since: early}},
-		"one is busy":                {[]ProxyReport{released, says(demand.Busy, never)}, swapping.Demand{Use: demand.Busy}},
-		"the first request counts":   {[]ProxyReport{says(demand.Wanted, early), says(demand.Wanted, late), released}, swapping.Demand{Use: demand.Wanted, Since: early}},
-		"a wish keeps its place":     {[]ProxyReport{says(demand.Diverted, early), says(demand.Wanted, late)}, swapping.Demand{Use: demand.Wanted, Since: early}},
-		"one has a wish":             {[]ProxyReport{says(demand.Diverted, early), released}, swapping.Demand{Use: demand.Diverted, Since: early}},
-		"no data plane":              {nil, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
-		"one is not connected":       {[]ProxyReport{released, disconnected}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
-		"an old one is idle":         {[]ProxyReport{released, old(demand.Idle)}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
-		"an old one has a request":   {[]ProxyReport{released, old(demand.Active)}, swapping.Demand{Use: demand.Wanted, LacksReports: true}},
-		"an old one reports nothing": {[]ProxyReport{released, old("")}, swapping.Demand{Use: demand.Wanted, LacksReports: true}},
+		"all have released it":          {[]ProxyReport{says(demand.Released, late), released}, swapping.Demand{Use: demand.Released, Since: late}},
+		"one has not confirmed":         {[]ProxyReport{released, says(demand.Spare, early)}, swapping.Demand{Use: demand.Spare, Since: early}},
+		"one is busy":                   {[]ProxyReport{released, says(demand.Busy, never)}, swapping.Demand{Use: demand.Busy}},
+		"the first request counts":      {[]ProxyReport{says(demand.Wanted, early), says(demand.Wanted, late), released}, swapping.Demand{Use: demand.Wanted, Since: early}},
+		"a wish keeps its place":        {[]ProxyReport{says(demand.Diverted, early), says(demand.Wanted, late)}, swapping.Demand{Use: demand.Wanted, Since: early}},
+		"one has a wish":                {[]ProxyReport{says(demand.Diverted, early), released}, swapping.Demand{Use: demand.Diverted, Since: early}},
+		"no data plane":                 {nil, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
+		"one is not connected":          {[]ProxyReport{released, disconnected}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
+		"a lagging one is idle":         {[]ProxyReport{released, lagging(demand.Idle)}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
+		"a lagging one has a request":   {[]ProxyReport{released, lagging(demand.Active)}, swapping.Demand{Use: demand.Wanted, LacksReports: true}},
+		"a lagging one reports nothing": {[]ProxyReport{released, lagging("")}, swapping.Demand{Use: demand.Quiet, LacksReports: true}},
 	} {
 		if got := combineReports(test.reports, time.Hour); got != test.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, test.want)

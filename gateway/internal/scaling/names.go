@@ -34,8 +34,8 @@ func readNameSplit(t target, most int) nameSplit {
 	s := nameSplit{names: [...][]string{autoscale.Earlier: ms.Status.NameSplit.Earlier, autoscale.Update: ms.Status.NameSplit.Update}}
 	divisions := ms.Status.NameSplit.Divisions
 	if len(divisions) == 0 {
-		// A Gangway 0.6 manager does not report how many replicas are needed to serve all model names, so keep all
-		// replicas.
+		// A status that Gangway 0.6 stored does not say how many replicas are needed to serve all model names. Keep
+		// all replicas until the manager has updated it.
 		s.floor = min(t.replicas, most)
 		return s
 	}

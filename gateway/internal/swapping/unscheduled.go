@@ -50,25 +50,6 @@ func (m modelServing) newGroups(groups string, areAdditional bool) (wanted []wan
 	return wanted
 }
 
-// withheld returns the role replicas for the entries of status.turn.withheld, each of which names a ServingGroup or one
-// optional role replica.
-func (m modelServing) withheld(units []string) (wanted []wantedReplicas) {
-	for _, unit := range units {
-		group, roleID, isOptional := strings.Cut(unit, "/")
-		ordinal, _ := names.GroupOrdinal(m.Name, group)
-		if !isOptional {
-			wanted = append(wanted, m.newGroups(strconv.Itoa(ordinal), true)...)
-			continue
-		}
-		_, name, replica, _, _ := names.ParsePod(m.Name, names.Pod(group, roleID, 0))
-		role, _ := m.template.Role(name)
-		wanted = append(wanted, wantedReplicas{
-			Groups: strconv.Itoa(ordinal), Role: name, Replicas: strconv.Itoa(replica), Workers: role.WorkerReplicas, Optional: true, Additional: true,
-		})
-	}
-	return wanted
-}
-
 // schedulingUnit contains either the unscheduled Pods that a ServingGroup needs to start, or one optional role replica's Pods.
 type schedulingUnit struct {
 	pods         []*corev1.Pod

@@ -143,7 +143,7 @@ type obstacle struct {
 const (
 	// missingReport is the message for a missing report. It does not name the proxy Pod, which can be in another
 	// namespace.
-	missingReport = "no model is swapped out while a proxy Pod's report is missing or comes from an earlier release"
+	missingReport = "no model is swapped out while a proxy Pod's report is missing"
 	earlierModels = "other models are ahead of it in the queue"
 	swappingOut   = "other models have been asked to yield their GPUs"
 )

@@ -68,9 +68,9 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 		_, w.Additional = m.unscheduled(slices.DeleteFunc(m.coldStart(w.Replicas), isFirstReplica), nil)
 	case len(status.Wanted) > 0:
 		w.Urgent, w.Additional = m.unscheduled(status.Wanted, pods)
-	// The list is absent if the manager is older than Gangway 0.8.0, or has not seen the model yet.
+	// The list is absent if the manager has not seen the model or its yieldSeconds yet.
 	case slices.ContainsFunc(pods, isActive):
-		w.Urgent, w.Additional = m.unscheduled(m.withheld(status.Withheld), pods)
+		w.Urgent, w.Additional = m.unscheduled(nil, pods)
 	default:
 		w.Urgent, w.Additional = m.unscheduled(m.coldStart(w.Replicas), pods)
 	}

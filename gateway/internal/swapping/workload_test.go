@@ -61,17 +61,16 @@ func TestUnscheduledUnitsOfAModelServing(t *testing.T) {
 		"optional role replicas": {optional, "0.0 0.1!", "", "0.0 0.2+"},
 		"scaled to zero":         {`status: {conditions: [{type: Asleep, status: "True"}]}`, "1.0!", "", "1.0+ 2.0+"},
 
-		"a Pod was just scheduled":             {starting, "0.0! 1.0! 2.0", "", "2.0"},
-		"half of a group was just scheduled":   {pairs, "0.0! 0.1! 1.0! 1.1", "1.1", ""},
-		"a Pod was just deleted":               {running, "0.0! 1.0- 4.0!", "1.0+", ""},
-		"a Pod has just ended":                 {running, "0.0! 1.0!", "4.0+", ""},
-		"a Pod was just created":               {running, "0.0! 1.0! 2.0 4.0!", "2.0", ""},
-		"a replaced Pod terminates":            {running, "0.0! 1.0! 2.0- 4.0!", "", ""},
-		"the spec was just scaled to 0":        {"spec: {replicas: 0}\n" + starting, "0.0", "", ""},
-		"the role was just renamed":            {"spec: {template: {roles: [{name: b}]}}\n" + running, "0.0! 1.0", "1.0 4.0+", ""},
-		"an older manager":                     {`{}`, "0.0! 1.0 2.0", "1.0 2.0", ""},
-		"an older manager, and no active Pods": {`{}`, "0.0-", "0.0+", "1.0+ 2.0+"},
-		"an older manager withholds":           {`status: {turn: {withheld: [m-1, m-2, m-0/a-1]}}`, "0.0 1.0", "0.0", "1.0 2.0+ 0.1+"},
+		"a Pod was just scheduled":           {starting, "0.0! 1.0! 2.0", "", "2.0"},
+		"half of a group was just scheduled": {pairs, "0.0! 0.1! 1.0! 1.1", "1.1", ""},
+		"a Pod was just deleted":             {running, "0.0! 1.0- 4.0!", "1.0+", ""},
+		"a Pod has just ended":               {running, "0.0! 1.0!", "4.0+", ""},
+		"a Pod was just created":             {running, "0.0! 1.0! 2.0 4.0!", "2.0", ""},
+		"a replaced Pod terminates":          {running, "0.0! 1.0! 2.0- 4.0!", "", ""},
+		"the spec was just scaled to 0":      {"spec: {replicas: 0}\n" + starting, "0.0", "", ""},
+		"the role was just renamed":          {"spec: {template: {roles: [{name: b}]}}\n" + running, "0.0! 1.0", "1.0 4.0+", ""},
+		"no status yet":                      {`{}`, "0.0! 1.0 2.0", "1.0 2.0", ""},
+		"no status yet, and no active Pods":  {`{}`, "0.0-", "0.0+", "1.0+ 2.0+"},
 	} {
 		created := decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups)
 		ms := decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups, tc.change)

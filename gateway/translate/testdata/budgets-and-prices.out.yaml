@@ -96,9 +96,6 @@ gateways:
                 input: "3"
         name: token-policy
         policy: TokenPolicy/demo/providers
-      - config: {}
-        name: token-policy-budget
-        policy: TokenPolicy/demo/gateway
       gateway:
         Name: gateway
         Namespace: demo
@@ -116,8 +113,6 @@ gateways:
             filters:
             - name: token-policy
               policy: TokenPolicy/demo/gateway
-            - name: token-policy-budget
-              policy: TokenPolicy/demo/gateway
             match:
               path:
                 kind: Prefix
@@ -133,8 +128,6 @@ gateways:
             filters:
             - name: token-policy
               policy: TokenPolicy/demo/gateway
-            - name: token-policy-budget
-              policy: TokenPolicy/demo/gateway
             - name: token-policy
               optional: true
               policy: TokenPolicy/demo/providers
@@ -148,8 +141,6 @@ gateways:
               weight: 1
             filters:
             - name: token-policy
-              policy: TokenPolicy/demo/gateway
-            - name: token-policy-budget
               policy: TokenPolicy/demo/gateway
             - name: token-policy
               optional: true

@@ -2,7 +2,6 @@ package policies
 
 import (
 	"cmp"
-	"slices"
 
 	"k8s.io/utils/ptr"
 
@@ -60,20 +59,4 @@ func limitOf(b *gangwayv1alpha1.TokenPolicyBudget) *spending.Limit {
 func moneyOf(amount gangwayv1alpha1.TokenPolicyAmount) spending.Money {
 	money, _ := spending.ParseMoney(string(amount)) // The CRD accepts only valid numbers, and an empty amount is zero.
 	return money
-}
-
-// EnforcesUserBudget reports whether a TokenPolicy has any userBudget that rejects a user's requests once it is spent.
-func EnforcesUserBudget(s *gangwayv1alpha1.TokenPolicySpec) bool {
-	return limitOf(s.UserBudget).Rejects() ||
-		slices.ContainsFunc(s.Clients, func(c gangwayv1alpha1.TokenPolicyClient) bool { return limitOf(c.UserBudget).Rejects() })
-}
-
-// AllowsFreeModels reports whether any budget of a TokenPolicy sets allowFreeModels.
-func AllowsFreeModels(s *gangwayv1alpha1.TokenPolicySpec) bool {
-	for _, budget := range Budgets(s) {
-		if budget.AllowFreeModels {
-			return true
-		}
-	}
-	return false
 }

@@ -1,7 +1,6 @@
 package policies
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,25 +12,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
-
-// ListsUsers reports whether any client of a TokenPolicy lists users with their own budgets.
-func ListsUsers(s *gangwayv1alpha1.TokenPolicySpec) bool {
-	return slices.ContainsFunc(s.Clients, func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.Users != nil })
-}
-
-// RestrictsListedUser reports whether a listed user could exceed their own budget in a proxy Pod that applies
-// userBudget instead. Only then must Pods of earlier releases close the policy's routes, so raising a user's budget
-// during an upgrade does not cause an outage.
-func RestrictsListedUser(s *gangwayv1alpha1.TokenPolicySpec) bool {
-	for _, client := range s.Clients {
-		for _, user := range ptr.Deref(client.Users, nil) {
-			if !limitOf(cmp.Or(client.UserBudget, s.UserBudget)).IsWithin(limitOf(&user.Budget)) {
-				return true
-			}
-		}
-	}
-	return false
-}
 
 // UnusedUser is an entry of clients[].users that does not apply to any request.
 type UnusedUser struct {

@@ -2,7 +2,7 @@ package auditlog
 
 // State is what a proxy Pod reports about its audit log.
 type State struct {
-	// Enabled is false for a Pod without an audit log endpoint, and for a Pod of an earlier release.
+	// Enabled is false for a Pod without an audit log endpoint.
 	Enabled bool `json:"enabled,omitzero"`
 	// Failure says why the latest export failed. It is also set while the endpoint keeps rejecting a record.
 	Failure Failure `json:"failure,omitzero"`
@@ -11,8 +11,7 @@ type State struct {
 	// Rejecting is true if new requests currently get status 503 because they cannot be recorded.
 	Rejecting bool `json:"rejecting,omitzero"`
 
-	// Process is a random ID that changes when the container restarts. It is empty for release 0.8.0, which reports none of the
-	// following fields and ignores the Filter.
+	// Process is a random ID that changes when the container restarts.
 	Process string `json:"process,omitzero"`
 	// Rules is the Pod's Settings.RulesID.
 	Rules string `json:"rules,omitzero"`

@@ -38,7 +38,7 @@ type Settings struct {
 	HashKey    string        `json:"hashKey,omitzero"`
 	HashHeader string        `json:"hashHeader,omitzero"`
 	SlowStart  time.Duration `json:"slowStart,omitzero"`
-	// ShortPromptsFirst is set only if Type is PrefixAware. Proxy Pods before 0.8.0 ignore it.
+	// ShortPromptsFirst is set only if Type is PrefixAware.
 	ShortPromptsFirst bool `json:"shortPromptsFirst,omitzero"`
 
 	Session     Session     `json:"session,omitzero"`
@@ -47,10 +47,9 @@ type Settings struct {
 	Outliers    Outliers    `json:"outliers,omitzero"`
 	Timeouts    Timeouts    `json:"timeouts,omitzero"`
 	Queue       Queue       `json:"queue,omitzero"`
-	// KeepAlive is how long a streaming response can be silent before the proxy sends a keep-alive. Proxy Pods before
-	// 0.5.0 ignore it.
+	// KeepAlive is how long a streaming response can be silent before the proxy sends a keep-alive.
 	KeepAlive time.Duration `json:"keepAlive,omitzero"`
-	// NoQuarantine disables the quarantine of requests that crash engines. Proxy Pods before 0.9.0 ignore it.
+	// NoQuarantine disables the quarantine of requests that crash engines.
 	NoQuarantine bool `json:"noQuarantine,omitzero"`
 
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
@@ -70,7 +69,7 @@ type Settings struct {
 	Names *Names `json:"names,omitzero"`
 	// Ranks is derived from the model's Pods, and is set only if some of them have data-parallel ranks.
 	Ranks *Ranks `json:"ranks,omitzero"`
-	// Versions and LostWorkers are derived from the model's Pods. Proxy Pods before 0.7.0 ignore them.
+	// Versions and LostWorkers are derived from the model's Pods.
 	Versions    *Versions    `json:"versions,omitzero"`
 	LostWorkers *LostWorkers `json:"lostWorkers,omitzero"`
 }
@@ -170,7 +169,7 @@ type Queue struct {
 	ReservedPercent int `json:"reservedPercent,omitzero"`
 	ReservedFor     int `json:"reservedFor,omitzero"`
 	// FollowsEngines is true if each server's number of slots comes from its flags or from its engine.
-	// RequestsPerServer is then an estimate for proxy Pods before 0.4.0.
+	// RequestsPerServer is then only an estimate.
 	FollowsEngines bool `json:"followsEngines,omitzero"`
 }
 

@@ -15,8 +15,7 @@ type Versions struct {
 	AllErrors bool     `json:"allErrors,omitzero"`
 	New       []string `json:"new,omitempty"`
 	// Failed lists the servers of a revision that has been found to fail requests. They do not count as draining, even
-	// if their endpoints are marked as draining. That mark exists only for proxy Pods before 0.7.0, which ignore
-	// Versions.
+	// if their endpoints are marked as draining. That mark exists only for Envoy, which ignores Versions.
 	Failed []string `json:"failed,omitempty"`
 }
 

@@ -8,20 +8,19 @@ import (
 // Advice is the control plane's response to a proxy Pod's Report. It is keyed by backend.
 type Advice map[string]BackendAdvice
 
-// WholeGateway is the key for the Advice that does not concern a backend. No backend has this name, so releases before
-// 0.9.0 ignore the entry.
+// WholeGateway is the key for the Advice that does not concern a backend. No backend has this name.
 const WholeGateway = "*"
 
 // BackendAdvice is the information about a backend that a proxy Pod cannot observe itself, such as the load on the
 // other proxy Pods.
 type BackendAdvice struct {
 	// SlotClaims lists each proxy Pod's claims for queue slots, in an order that is the same for all Pods. Own is the
-	// index of the Pod that receives the advice. SlotClaims is empty if the control plane, or a proxy Pod that has
-	// requests, runs a release that does not support claims.
+	// index of the Pod that receives the advice. SlotClaims is empty if a proxy Pod has requests but reports no
+	// claims, because it has not received the queue yet.
 	SlotClaims [][]Claim `json:"claims,omitempty"`
 	Own        int       `json:"own,omitempty"`
 	// Others lists the request counts of the other proxy Pods that have requests, in ascending order. These counts
-	// determine how the slots are divided if SlotClaims is empty, or if the receiving Pod does not support SlotClaims.
+	// determine how the slots are divided if SlotClaims is empty.
 	Others []int `json:"others,omitempty"`
 	// Measured is, for each role, the mean number of slots per server that proxy Pods have measured, or 0. A new proxy
 	// Pod starts with these values.
@@ -31,8 +30,7 @@ type BackendAdvice struct {
 	// Draining lists the IP addresses of the Pods that are being drained, keyed by podreport.DrainKey.
 	Draining map[string][]string `json:"draining,omitempty"`
 	// ForeignPorts lists the ports at the Draining addresses that belong to other Pods, as happens with host
-	// networking. It has the same keys as Draining. Proxy Pods before 0.5.0 also wait for the requests of those other
-	// Pods.
+	// networking. It has the same keys as Draining.
 	ForeignPorts map[string][]int32 `json:"foreignPorts,omitempty"`
 	// LoadQueryTime is when the manager asked for the load of each server (a Survey). It is set only while the manager
 	// wants that result.

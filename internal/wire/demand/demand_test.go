@@ -1,7 +1,6 @@
 package demand
 
 import (
-	"encoding/json"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -145,32 +144,5 @@ func TestSum(t *testing.T) {
 		if diff := cmp.Diff(tc.want, Sum(tc.planes, "m")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
-	}
-}
-
-func TestRequestsAreExchangedWithRelease030(t *testing.T) {
-	type released struct {
-		Open     int     `json:"open,omitempty"`
-		Waiting  int     `json:"waiting,omitempty"`
-		Finished float64 `json:"finished,omitempty"`
-	}
-	send := func(from, to any) {
-		t.Helper()
-		text, err := json.Marshal(from)
-		if err == nil {
-			err = json.Unmarshal(text, to)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	current := Requests{Open: 1, Waiting: 2, Finished: 3, TurnedAway: 4, Seconds: 5}
-	var old released
-	var sum Requests
-	send(current, &old)
-	send(old, &sum)
-	sum.add(current)
-	if want := (Requests{Open: 2, Waiting: 4, Finished: 6, TurnedAway: 4, Seconds: 5}); sum != want {
-		t.Errorf("the reports of both releases add up to %+v, want %+v", sum, want)
 	}
 }

@@ -36,10 +36,10 @@ type Requests struct {
 	// Open or Waiting last changed.
 	Finished float64 `json:"finished,omitempty"`
 	// TurnedAway is how many more requests would be open if none had been rejected by the queue, abandoned in the
-	// queue, or sent to a fallback. Releases before 0.4.0 do not report it.
+	// queue, or sent to a fallback.
 	TurnedAway int `json:"turnedAway,omitempty"`
-	// Seconds is the typical time that a request spends at the servers. It is 0 if no request is waiting, if no request
-	// has had a response yet, and in reports from releases before 0.4.0.
+	// Seconds is the typical time that a request spends at the servers. It is 0 if no request is waiting, or if no
+	// request has had a response yet.
 	Seconds float64 `json:"seconds,omitempty"`
 }
 
@@ -63,21 +63,17 @@ type Load struct {
 	// Requests contains the request counts for each role, after smoothing by a Smoother.
 	Requests [Roles]Requests `json:"requests,omitzero"`
 	// Sequences is like Requests, but counts each request once for every sequence that it generates. It is zero if the
-	// counts would be the same, and in reports from earlier releases, so read it through InSequences.
+	// counts would be the same, so read it through InSequences.
 	Sequences [Roles]Requests `json:"sequences,omitzero"`
 	// ByName is the part of Demand that only some servers can serve, keyed by the requested model or adapter name. It
-	// is nil while all servers serve the same names, and in reports from releases before 0.6.0.
+	// is nil while all servers serve the same names.
 	ByName map[string]int `json:"byName,omitempty"`
-	// Claims lists the queue slots that the requests occupy or are waiting for. It is nil if there is no queue, and in
-	// reports from earlier releases. If the requests need no slots, it is empty but not nil.
+	// Claims lists the queue slots that the requests occupy or are waiting for. It is nil if there is no queue. If the
+	// requests need no slots, it is empty but not nil.
 	Claims []Claim `json:"claims,omitzero"`
 	// Sizes is the mean concurrency limit of a server in each role. It is zero if the proxy Pod knows nothing beyond
 	// what the servers' flags specify.
 	Sizes [Roles]Size `json:"sizes,omitzero"`
-	// SizesAreCurrent is true if the proxy Pod has checked its Sizes against the current traffic. It is set only while
-	// some proxy Pod reports a measured size. Proxy Pods of release 0.4.0 never set it, and keep reporting a
-	// measurement long after the measured traffic has ended.
-	SizesAreCurrent bool `json:"sizesAreCurrent,omitempty"`
 	// Draining counts the in-flight requests and pending KV cache transfers of each Pod that is being drained, keyed by
 	// podreport.DrainKey. Zero confirms that the Pod will get no more requests. A Pod that has no requests but could
 	// still get some is omitted.
@@ -102,8 +98,7 @@ func (l *Load) ConcernsPods() bool {
 
 // IsZero reports whether the Load contains nothing to report.
 func (l *Load) IsZero() bool {
-	tellsSizes := l.Sizes != [Roles]Size{} || l.SizesAreCurrent
-	return l.InSequences() == [Roles]Requests{} && !tellsSizes && len(l.Claims) == 0 && !l.ConcernsPods()
+	return l.InSequences() == [Roles]Requests{} && l.Sizes == [Roles]Size{} && len(l.Claims) == 0 && !l.ConcernsPods()
 }
 
 // InSequences returns the counts for each role, with every request counted once for each sequence that it generates.
@@ -150,7 +145,7 @@ func (r Report) OnlyRequests() Report {
 type Stored struct {
 	// ByModel is the proxy Pod's load, keyed by model. It is nil unless the Pod has reported recently.
 	ByModel Report `json:"load,omitzero"`
-	// CanReport is true if the proxy Pod has ever sent a Report. Envoy and releases before 0.3.0 never send one.
+	// CanReport is true if the proxy Pod has ever sent a Report. Envoy never sends one.
 	CanReport bool `json:"reportsLoad,omitempty"`
 	// TooLarge is true if ByModel is nil because it did not fit in the Lease.
 	TooLarge bool `json:"loadTooLarge,omitempty"`
@@ -164,16 +159,6 @@ type Stored struct {
 	// AuditLog is the state of the proxy Pod's audit log, or zero if it has none. It is meaningful only if CanReport is
 	// true.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`
-	// Features and the booleans below store the features that the proxy Pod has announced. Access them through package proxyfeature.
-	// Features contains the names of the features that have no boolean.
-	Features []string `json:"features,omitempty"`
-	// Each of these booleans records one announced proxy feature. Releases up to 0.8 read and write only these
-	// booleans. New features go in Features instead.
-	SendsKeepAlives      bool `json:"sendsKeepAlives,omitempty"`
-	ChecksAllowedClients bool `json:"checksAllowedClients,omitempty"`
-	ChoosesModels        bool `json:"choosesModels,omitempty"`
-	ChecksUserBudgets    bool `json:"checksUserBudgets,omitempty"`
-	IsolatesCaches       bool `json:"isolatesCaches,omitempty"`
 	// Awaited is true if the proxy Pod has just connected, and its first Report is not overdue yet.
 	Awaited bool `json:"-"`
 }

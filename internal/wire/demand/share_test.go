@@ -89,9 +89,9 @@ func TestClaimsAreBoundedAndLoseNoSlot(t *testing.T) {
 	}
 }
 
-func TestAdviceBesideOtherReleases(t *testing.T) {
+func TestAdviceBesideAPodWithOrWithoutClaims(t *testing.T) {
 	for stored, want := range map[string]string{
-		// A data plane without claims, or one whose replica of the control plane has dropped them.
+		// A proxy Pod that has not received the queue yet reports no claims.
 		`{"load":{"m":{"requests":[{"open":4,"waiting":2,"finished":1.5},{}]}},"reportsLoad":true}`: `{"others":[6]}`,
 		`{"load":{"m":{"requests":[{"open":6},{}],"claims":[{"priority":1,"slots":6}]}}}`:           `{"claims":[[{"priority":1,"slots":6}],null],"own":1,"others":[6]}`,
 		`{"load":{"m":{"requests":[{"open":6},{}],"claims":[]}}}`:                                   `{"claims":[[],null],"own":1,"others":[6]}`,

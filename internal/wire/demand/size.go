@@ -17,8 +17,7 @@ type Size struct {
 	// IsMean is true if Slots is the mean over servers of different sizes.
 	IsMean bool `json:"mean,omitempty"`
 	// Traffic is the traffic pattern for which a measured size is valid. It is zero if the KV cache was the limiting
-	// factor, or if the proxy Pod runs release 0.4.0. With a zero Traffic, the size is valid as long as it is
-	// consistent with the KV cache usage.
+	// factor. The size is then valid as long as it is consistent with the KV cache usage.
 	Traffic Traffic `json:"traffic,omitzero"`
 }
 

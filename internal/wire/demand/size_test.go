@@ -35,16 +35,6 @@ func TestTheSumOfLoadsHasTheBestInformedSize(t *testing.T) {
 	}
 }
 
-func TestACurrentAccountReplacesWhatEarlierReleasesHaveMeasured(t *testing.T) {
-	old := Load{Sizes: [Roles]Size{Main: sized(2, Measured)}}
-	for _, current := range []Size{{}, sized(256, VLLMDefault), sized(9, Measured)} {
-		l := Load{Sizes: [Roles]Size{Main: current}, SizesAreCurrent: true}
-		if got := Add([]Load{old, l, old}).Sizes[Main]; got != current || l.IsZero() {
-			t.Errorf("got %+v, want %+v", got, current)
-		}
-	}
-}
-
 func TestTheAdviceHasAMeasuredSizeWithItsTraffic(t *testing.T) {
 	want := Size{Slots: 4, Origin: Measured, Traffic: Traffic{Pace: 2, Prompt: 2000}}
 	var a BackendAdvice
@@ -82,9 +72,9 @@ func TestSharesFollowTheSizeOfEachServer(t *testing.T) {
 		advice BackendAdvice
 		want   []ServerShare
 	}{
-		"alone":                     {BackendAdvice{}, []ServerShare{{8, 6}, {32, 24}}},
-		"beside a flood":            {BackendAdvice{SlotClaims: [][]Claim{flood, flood}}, []ServerShare{{4, 6}, {16, 24}}},
-		"beside an earlier release": {BackendAdvice{Others: []int{100}}, []ServerShare{{4, 3}, {16, 12}}},
+		"alone":                       {BackendAdvice{}, []ServerShare{{8, 6}, {32, 24}}},
+		"beside a flood":              {BackendAdvice{SlotClaims: [][]Claim{flood, flood}}, []ServerShare{{4, 6}, {16, 24}}},
+		"beside a Pod without claims": {BackendAdvice{Others: []int{100}}, []ServerShare{{4, 3}, {16, 12}}},
 	} {
 		if diff := cmp.Diff(tc.want, tc.advice.Share(c, 1, 0).Servers); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)

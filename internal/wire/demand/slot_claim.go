@@ -18,8 +18,7 @@ type Claim struct {
 	// servers.
 	Server uint64 `json:"server,omitempty,string"`
 	// Fillable applies while requests wait because the servers already have enough prompts to process. It is how many
-	// of the Slots the requests can fill during that time. It is 0 if no request waits for that reason. Releases before
-	// 0.6.0 neither send nor forward it, and divide the slots without it.
+	// of the Slots the requests can fill during that time. It is 0 if no request waits for that reason.
 	Fillable int `json:"fillable,omitempty"`
 }
 

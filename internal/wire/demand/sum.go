@@ -67,17 +67,14 @@ func Sum(planes []Plane, model string) Total {
 // Add returns the sum of several loads. A drain counts as finished only if it has finished in all of the loads. A
 // server counts as hung if it is hung in any of them.
 func Add(loads []Load) Load {
-	sum := Load{SizesAreCurrent: slices.ContainsFunc(loads, func(l Load) bool { return l.SizesAreCurrent })}
+	var sum Load
 	var sequences [Roles]Requests
 	left, reports := map[string]int{}, map[string]int{}
 	for _, l := range loads {
 		for role := range Roles {
 			sum.Requests[role].add(l.Requests[role])
 			sequences[role].add(l.InSequences()[role])
-			mayBeOutdated := l.Sizes[role].Origin == Measured && !l.SizesAreCurrent
-			if !mayBeOutdated || !sum.SizesAreCurrent {
-				sum.Sizes[role] = BetterSize(sum.Sizes[role], l.Sizes[role])
-			}
+			sum.Sizes[role] = BetterSize(sum.Sizes[role], l.Sizes[role])
 		}
 		for name, n := range l.ByName {
 			if sum.ByName == nil {

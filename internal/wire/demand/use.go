@@ -6,8 +6,7 @@ import (
 )
 
 // Use describes how a model with yieldSeconds is being used, so that the control plane can decide on model swaps. A
-// proxy Pod reports it in addition to the model's state, although Pods of earlier releases do not. Its values are
-// stored in Leases.
+// proxy Pod reports it in addition to the model's state. Its values are stored in Leases.
 type Use string
 
 // These are the values of Use.

@@ -43,7 +43,7 @@ type Report struct {
 	// only during a drain.
 	Missing string `json:"missing,omitempty"`
 	// MissingSince is when the control plane first noticed that a report is missing during a drain. It is set along
-	// with Missing only if a report may still arrive. A proxy Pod of an older release never sends a report.
+	// with Missing only if a report may still arrive. Envoy never sends a report.
 	MissingSince time.Time `json:"missingSince,omitzero"`
 	// Time is a heartbeat that lets readers recognize a stale Report. It is set while a draining Pod has requests or a
 	// Pod is hung, and is refreshed every Renewal.

@@ -13,9 +13,8 @@ import (
 )
 
 // A Report is stored in an annotation, because an HTTPRoute's status has no field for it. The message of the
-// ConditionType condition repeats the Report, because Gangway 0.3.0 knows only that message. This lets that release run
-// alongside this one. Current readers do not need the copy, so a later release can write a human-readable message
-// instead.
+// ConditionType condition repeats the Report, because an admission policy can forbid the control plane to
+// annotate the route.
 const (
 	// ConditionType is the condition that an HTTPRoute has while Gangway's own data plane serves it.
 	ConditionType = "gangway.dev/Servers"
@@ -58,9 +57,8 @@ func Read(route *gatewayv1.HTTPRoute, model types.UID) *Report {
 	for _, p := range route.Status.Parents {
 		c := meta.FindStatusCondition(p.Conditions, ConditionType)
 		if c != nil && isParent(route, p.ParentRef) {
-			// Prefer the condition's message, because a 0.3.0 control plane writes only the message, and leaves a stale
-			// annotation in place. An empty Report is a safe default: it does not confirm any drain or mark any Pod as
-			// hung.
+			// Prefer the condition's message, because the annotation is stale if it could not be written. An empty
+			// Report is a safe default: it does not confirm any drain or mark any Pod as hung.
 			return cmp.Or(decode(c.Message), decode(route.Annotations[Annotation]), &Report{})
 		}
 	}

@@ -29,15 +29,9 @@ func TestAReportDoesNotDependOnTheMessage(t *testing.T) {
 	}
 }
 
-func TestAnEarlierManagerFindsTheReportInTheMessage(t *testing.T) {
-	if _, c := reportedRoute(&Report{Hung: []string{"b/2"}}); c.Message != `{"hung":["b/2"]}` {
-		t.Errorf("the message is %q", c.Message)
-	}
-}
-
-func TestTheReportOfAnEarlierControlPlaneOverridesTheAnnotation(t *testing.T) {
+func TestTheConditionOverridesAStaleAnnotation(t *testing.T) {
 	route, c := reportedRoute(&Report{Hung: []string{"b/2"}})
-	c.Message = `{"draining":{"a/1/time":0}}`
+	*c = (&Report{Draining: map[string]int{"a/1/time": 0}}).Condition()
 	if diff := cmp.Diff(&Report{Draining: map[string]int{"a/1/time": 0}}, Read(route, "uid")); diff != "" {
 		t.Errorf("the report (-want +got):\n%s", diff)
 	}

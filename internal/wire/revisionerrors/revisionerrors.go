@@ -20,8 +20,7 @@ const (
 	maxSenders, maxServers      = 16, 16
 )
 
-// Evidence summarizes how the requests of the last ten minutes fared on the new and the old revision. Proxy Pods before
-// 0.8.0 report neither Senders nor Servers.
+// Evidence summarizes how the requests of the last ten minutes fared on the new and the old revision.
 type Evidence struct {
 	// Comparison identifies the new revision that is being analyzed. It is a podreport.ComparisonKey.
 	Comparison string `json:"comparison"`

@@ -24,7 +24,7 @@ type Query struct {
 	ByClient bool `json:"byClient,omitempty"`
 	ByModel  bool `json:"byModel,omitempty"`
 	// ByUser splits each client's row into one row per user, plus a row with an empty user for the remaining requests.
-	// It requires ByClient. Releases before 0.7.0 reject it with status 400.
+	// It requires ByClient.
 	ByUser bool `json:"byUser,omitempty"`
 	// FoundBy and Client, if set, limit the report to one client of the policy that FoundBy names. User limits it to
 	// one user of that client. A proxy Pod sets these fields to show a client its own usage. They are never serialized.
@@ -134,37 +134,9 @@ func Merge(reports ...Report) (sum Report) {
 			sum.Since = r.Since
 		}
 	}
-	sum.canonicalizeUsers()
-	sum.joinEqual()
+	sum.Rows = join(sum.Rows, Row.Compare, (*Row).Add)
+	sum.Budgets = join(sum.Budgets, Budget.Compare, func(b *Budget, o Budget) { b.Spent = b.Spent.Plus(o.Spent) })
 	return sum
-}
-
-// JoinSpellings merges the rows and budgets that a proxy Pod of release 0.7.0 reports separately for each spelling of a
-// user's name. Names from OIDC tokens stay as they are, because a report does not say which claim they came from.
-func (r *Report) JoinSpellings() {
-	hasChanged := r.canonicalizeUsers()
-	if hasChanged {
-		r.joinEqual()
-	}
-}
-
-func (r *Report) canonicalizeUsers() (hasChanged bool) {
-	canonicalize := func(name *string) {
-		canonical := UserClaims(nil).Canonical("", *name)
-		*name, hasChanged = canonical, hasChanged || canonical != *name
-	}
-	for i := range r.Rows {
-		canonicalize(&r.Rows[i].User)
-	}
-	for i := range r.Budgets {
-		canonicalize(&r.Budgets[i].User)
-	}
-	return hasChanged
-}
-
-func (r *Report) joinEqual() {
-	r.Rows = join(r.Rows, Row.Compare, (*Row).Add)
-	r.Budgets = join(r.Budgets, Budget.Compare, func(b *Budget, o Budget) { b.Spent = b.Spent.Plus(o.Spent) })
 }
 
 // join sorts a list, and adds up the elements that compare as equal.

@@ -143,7 +143,7 @@ type Limit struct {
 	Per    Period `json:"per"`
 	Cost   Money  `json:"cost,omitzero"`
 	Tokens int64  `json:"tokens,omitempty"`
-	// AllowFreeModels exempts free models from Cost. Proxy Pods before release 0.9.0 ignore it, and block all models.
+	// AllowFreeModels exempts free models from Cost.
 	AllowFreeModels bool `json:"allowFreeModels,omitempty"`
 	// OnLimit is the action to take when the limit is reached: "reject" or "warn".
 	OnLimit string `json:"onLimit"`
@@ -151,19 +151,6 @@ type Limit struct {
 
 // Rejects reports whether requests that exceed the limit are rejected. The Limit can be nil.
 func (l *Limit) Rejects() bool { return l != nil && l.OnLimit != "warn" }
-
-// IsWithin reports whether l rejects a request whenever other would, given the same usage. It disregards
-// AllowFreeModels. l can be nil.
-func (l *Limit) IsWithin(other *Limit) bool {
-	if !other.Rejects() {
-		return true
-	}
-	if !l.Rejects() || l.Per == Day && other.Per == Month {
-		return false
-	}
-	limitsCost := !other.IsInMoney() || l.IsInMoney() && l.Cost.Compare(other.Cost) <= 0
-	return limitsCost && (other.Tokens == 0 || l.Tokens > 0 && l.Tokens <= other.Tokens)
-}
 
 // IsInMoney reports whether the Limit restricts cost, and therefore depends on prices.
 func (l *Limit) IsInMoney() bool { return !l.Cost.IsZero() }

@@ -37,7 +37,7 @@ func CheckUserName(name string) error {
 func CanonicalUser(name string) string {
 	trimmed := TrimUser(name)
 	if trimmed == "" || trimmed == OtherUsers {
-		return name // Keep the name untrimmed. Release 0.7.0 accepted such names, and their usage must not move into the rows for "" and OtherUsers, which have a special meaning.
+		return name // Keep the name untrimmed. Stored usage can have such names, and it must not move into the rows for "" and OtherUsers, which have a special meaning.
 	}
 	if !strings.ContainsFunc(trimmed, isUpperASCII) || !isEmailAddress(trimmed) {
 		return trimmed

@@ -70,7 +70,7 @@ func TestOnlyAUserClaimMakesTheNameFromATokenCaseInsensitive(t *testing.T) {
 	}
 }
 
-func TestReportsOfRelease070AreJoinedByUser(t *testing.T) {
+func TestReportsAreMergedByUser(t *testing.T) {
 	reportOf := func(requests int64, users ...string) (r Report) {
 		for _, user := range users {
 			r.Rows = append(r.Rows, Row{User: user, Totals: Totals{Requests: requests}})
@@ -78,13 +78,9 @@ func TestReportsOfRelease070AreJoinedByUser(t *testing.T) {
 		}
 		return r
 	}
-	stored := reportOf(1, "Ada@Example.com", "ada@example.com", "https://issuer#A@B", "https://issuer#A@B")
-	stored.JoinSpellings()
-	merged := Merge(reportOf(1, "Ada@Example.com\r", "https://issuer#A@B"), reportOf(1, "ada@example.com", "https://issuer#A@B"))
+	got := Merge(reportOf(1, "ada@example.com", "https://issuer#A@B"), reportOf(1, "https://issuer#A@B", "ada@example.com"))
 	want := reportOf(2, "ada@example.com", "https://issuer#A@B")
-	for _, got := range []Report{stored, merged} {
-		if !slices.Equal(got.Rows, want.Rows) || !slices.Equal(got.Budgets, want.Budgets) {
-			t.Errorf("got %+v", got)
-		}
+	if !slices.Equal(got.Rows, want.Rows) || !slices.Equal(got.Budgets, want.Budgets) {
+		t.Errorf("got %+v", got)
 	}
 }

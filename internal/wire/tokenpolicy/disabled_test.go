@@ -1,12 +1,6 @@
 package tokenpolicy
 
 import (
-	"bytes"
-	"encoding/json"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 )
@@ -33,43 +27,5 @@ func TestADisabledKeyKeepsItsLine(t *testing.T) {
 				t.Errorf("%q: got %v and %+v, %q, %v", entry, keys, details, problems, err)
 			}
 		}
-	}
-}
-
-func TestRelease080AcceptsNoDisabledKey(t *testing.T) {
-	output := func(program string, args ...string) []byte {
-		cmd := exec.CommandContext(t.Context(), program, args...)
-		cmd.Stderr = t.Output()
-		out, err := cmd.Output()
-		if err != nil {
-			t.Fatalf("%s %s: %v", program, args[0], err)
-		}
-		return out
-	}
-	write := func(content []byte) string {
-		file := filepath.Join(t.TempDir(), "file")
-		if err := os.WriteFile(file, content, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		return file
-	}
-	sources := map[string]string{}
-	for _, name := range []string{"keys.go", "line.go"} {
-		source := output("git", "show", "9de420ea:internal/wire/tokenpolicy/"+name)
-		sources["testdata/released/"+name] = write(bytes.Replace(source, []byte("package tokenpolicy"), []byte("package main"), 1))
-	}
-	overlay, _ := json.Marshal(map[string]any{"Replace": sources})
-
-	lines, sent := []string{"enabled"}, []string{"enabled"}
-	for key, line := range linesByKey {
-		off := SetDisabled(line, true)
-		lines, sent = append(lines, off), append(sent, key, off)
-	}
-	entry := strings.Join(lines, "\n")
-	keys, _ := ReadKeys(map[string][]byte{"alice": []byte(entry)})
-	secret, _ := json.Marshal(keys)
-	got := output("go", append([]string{"run", "-overlay=" + write(overlay), "./testdata/released", entry, string(secret)}, sent...)...)
-	if want := "enabled enabled "; string(got) != want {
-		t.Errorf("its control plane and its proxy Pods accept %q, want %q", got, want)
 	}
 }

@@ -1,8 +1,7 @@
 package tokenpolicy
 
 // CacheIsolationFilter is the name of the filter that isolates prefix caches. Its configuration is a CacheIsolation in
-// JSON, and its secret is the Gateway's key for cache salts. A proxy Pod of an older release lacks the filter, so it
-// rejects the route's requests instead of serving them from a shared cache.
+// JSON, and its secret is the Gateway's key for cache salts.
 const CacheIsolationFilter = "token-policy-cache-isolation"
 
 // These are the values of spec.cacheIsolation that enable isolation.

@@ -42,18 +42,15 @@ func (c *Config) HasUserClaim() bool {
 // issuerFields has the fields of Issuer but not its JSON methods, so that those methods do not call themselves.
 type issuerFields Issuer
 
-// encodedIssuer is the JSON form of an Issuer. A proxy Pod of release 0.5.0 would ignore AudienceClaim, and accept
-// tokens based on their aud claim. An issuer with its own AudienceClaim therefore stores its keys in fields that
-// release 0.5.0 does not know. Such a Pod then rejects all of the issuer's tokens, while API keys and other issuers
-// keep working. The alternative, a marker filter that such a Pod does not support, would block the whole route.
+// encodedIssuer is the JSON form of an Issuer. An issuer with its own AudienceClaim has its keys in separate fields.
+// Proxy Pods of 0.9 look only there, and would otherwise reject all of the issuer's tokens.
 type encodedIssuer struct {
 	issuerFields
 	HiddenKeySetID string          `json:"audienceClaimKeySetID,omitempty"`
 	HiddenKeySet   json.RawMessage `json:"audienceClaimKeySet,omitempty"`
 }
 
-// MarshalJSON implements json.Marshaler. If the issuer has its own audience claim, the encoding hides the issuer's key
-// set from earlier Gangway releases (see encodedIssuer).
+// MarshalJSON implements json.Marshaler. See encodedIssuer.
 func (i Issuer) MarshalJSON() ([]byte, error) {
 	e := encodedIssuer{issuerFields: issuerFields(i)}
 	if i.HasOwnAudienceClaim() {
@@ -63,8 +60,7 @@ func (i Issuer) MarshalJSON() ([]byte, error) {
 	return json.Marshal(e)
 }
 
-// UnmarshalJSON implements json.Unmarshaler. It restores the keys that MarshalJSON has moved to fields that earlier
-// releases do not know (see encodedIssuer).
+// UnmarshalJSON implements json.Unmarshaler. See encodedIssuer.
 func (i *Issuer) UnmarshalJSON(text []byte) error {
 	var e encodedIssuer
 	if err := json.Unmarshal(text, &e); err != nil {

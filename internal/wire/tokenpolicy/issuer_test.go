@@ -4,25 +4,23 @@ import (
 	"encoding/json"
 	"errors"
 	"reflect"
+	"strings"
 	"testing"
 )
 
-func TestRelease050GetsNoKeysOfAnIssuerWithAnAudienceClaim(t *testing.T) {
-	for claim, getsKeys := range map[string]bool{"": true, "aud": true, "client_id": false} {
+// Proxy Pods of the last release read the same JSON.
+func TestTheKeysOfAnIssuerWithAnAudienceClaimHaveTheirOwnFields(t *testing.T) {
+	for claim, want := range map[string]string{
+		"":          `"keySetID":"a","keySet":{}`,
+		"aud":       `"keySetID":"a","keySet":{}`,
+		"client_id": `"audienceClaimKeySetID":"a","audienceClaimKeySet":{}`,
+	} {
 		sent := Issuer{URL: "https://a.example", Audiences: []string{"llm"}, AudienceClaim: claim, KeySetID: "a", KeySet: json.RawMessage("{}")}
-		var today Issuer
-		var released struct {
-			KeySetID string
-			KeySet   json.RawMessage
-		}
+		var read Issuer
 		text, err := json.Marshal(sent)
-		err = errors.Join(err, json.Unmarshal(text, &today), json.Unmarshal(text, &released))
-		if err != nil || !reflect.DeepEqual(today, sent) {
-			t.Errorf("%s is read as %+v (%v)", text, today, err)
-		}
-		// With the ID alone, it would find the keys in another policy.
-		if (released.KeySetID != "") != getsKeys || (released.KeySet != nil) != getsKeys {
-			t.Errorf("release 0.5.0 reads %s as %+v", text, released)
+		err = errors.Join(err, json.Unmarshal(text, &read))
+		if err != nil || !reflect.DeepEqual(read, sent) || !strings.Contains(string(text), want) {
+			t.Errorf("%s is read as %+v, and must contain %s: %v", text, read, want, err)
 		}
 	}
 }

@@ -1,8 +1,10 @@
 package tokenpolicy
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -12,21 +14,25 @@ import (
 
 // Keys maps the Hash of each API key to the name of its client.
 //
-// A key that expires has two entries: its hash with an empty client, and "HASH until TIME" with the client. A proxy Pod
-// of release 0.4.0, which would otherwise accept the key forever, therefore rejects it, and still keeps it from
-// reaching the routes of other teams.
-//
-// A disabled key likewise has its hash with an empty client, and "HASH disabled" with the client. It has no entry for
-// its expiry, from which releases before 0.9.0 would restore the client and accept the key.
-//
-// Any other details of a key are in an additional entry, whose map key has the format of Key.Line. Releases before
-// 0.7.0 treat that entry as a hash that matches no API key.
+// A key that expires has two entries: its hash with an empty client, and "HASH until TIME" with the client. A disabled
+// key likewise has its hash with an empty client, and "HASH disabled" with the client, but no entry for its expiry. Any
+// other details of a key are in an additional entry, whose map key has the format of Key.Line.
 type Keys map[string]string
 
 const (
 	until          = " until "
 	disabledSuffix = " " + disabled
 )
+
+// ParseKeys parses the secret of a TokenPolicy's Filter.
+func ParseKeys(secret []byte) (keys Keys, err error) {
+	// A control plane of 0.9 begins the keys of a private policy with this member.
+	if rest, isPrivate := bytes.CutPrefix(secret, []byte(`{"private":true,`)); isPrivate {
+		secret = slices.Concat([]byte("{"), rest)
+	}
+	err = json.Unmarshal(secret, &keys)
+	return keys, err
+}
 
 // Hash returns the SHA-256 hash that proxy Pods receive instead of an API key. The time that it takes to look up a hash
 // reveals nothing about the keys.

@@ -21,10 +21,8 @@ import (
 //
 //	sha256 HASH ends=9f3a created=2026-12-29T10:00:00Z expires=2027-03-29T10:00:00Z user=alice
 //
-// where everything after the hash is optional. No release has ever accepted a key that contains a space, so the two
-// forms cannot be confused, and an earlier release does not mistake such a line for a plain key.
-//
-// Both forms can be followed by the word "disabled". Releases before 0.9.0 reject such a line as invalid.
+// where everything after the hash is optional. A plain key cannot contain a space, so the two forms cannot be
+// confused. Both forms can be followed by the word "disabled".
 type Key struct {
 	Hash string
 	// Ends contains the last characters of the key, which help people recognize it. It can be empty.

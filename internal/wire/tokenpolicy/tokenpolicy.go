@@ -11,17 +11,8 @@ import (
 // map, both as JSON.
 const Filter = "token-policy"
 
-// A proxy Pod ignores the Config fields that it does not know. So a policy that uses one of these access restrictions
-// also gets the matching marker filter. The markers are empty, and only state what a proxy Pod must support: a Pod that
-// lacks one of a route's filters rejects the route's requests.
-const (
-	JWTFilter            = "token-policy-jwt"
-	ModelsFilter         = "token-policy-models"
-	BudgetFilter         = "token-policy-budget"
-	UserBudgetFilter     = "token-policy-user-budget"
-	ListedUsersFilter    = "token-policy-listed-users"
-	AllowedClientsFilter = "token-policy-allowed-clients"
-)
+// AllowedClientsFilter is the name of an empty filter that marks the routes of a policy with AllowedClients as private.
+const AllowedClientsFilter = "token-policy-allowed-clients"
 
 // LoweredHeader is the response header that contains a request's maxOutputTokens, if that has lowered its limit.
 const LoweredHeader = "X-Gangway-Max-Output-Tokens"
@@ -39,9 +30,7 @@ const (
 
 // Config is a TokenPolicy's spec, with defaults applied, as proxy Pods receive it.
 type Config struct {
-	// APIKeys is true if requests need an API key or an OIDC token. It is set even if the policy accepts only OIDC
-	// tokens, because a proxy Pod of release 0.4.0 receives the Config before the route update that blocks the routes,
-	// and must reject requests in the meantime.
+	// APIKeys is true if requests need an API key or an OIDC token.
 	APIKeys              bool    `json:"apiKeys,omitempty"`
 	TokensPerMinute      int64   `json:"tokensPerMinute,omitempty"`
 	TokensPerHour        int64   `json:"tokensPerHour,omitempty"`
@@ -59,8 +48,7 @@ type Config struct {
 	// Terms contains the defaults for all clients. Entries in Clients override them.
 	Terms
 	Clients map[string]Terms `json:"clients,omitempty"`
-	// ClientRates contains the rate limits of the clients that have their own. Proxy Pods of release 0.3.0 ignore it,
-	// and apply the policy's limits to all clients.
+	// ClientRates contains the rate limits of the clients that have their own.
 	ClientRates map[string]Rates `json:"clientRates,omitempty"`
 	// Models maps a client to the model names that it may request. A client without an entry may request any model.
 	Models map[string][]string `json:"models,omitempty"`
@@ -70,9 +58,8 @@ type Config struct {
 	// AllowedClients lists the only clients that can see and use the policy's routes. It is nil unless the policy is
 	// private.
 	AllowedClients []string `json:"allowedClients,omitzero"`
-	// Barrier makes the Config unreadable for earlier releases of Gangway. CloseForEarlierReleases sets it. The JSON
-	// parser of those releases ignores case, so it tries to decode this string into the boolean APIKeys field, and
-	// fails.
+	// Barrier is unused. A control plane of 0.9 sends it for a private policy without API keys. Without this field,
+	// encoding/json would match the key with APIKeys, and reject the policy.
 	Barrier string `json:"APIKEYS,omitempty"`
 
 	// Spending contains the policy's prices and budgets. It is nil unless the policy records usage.

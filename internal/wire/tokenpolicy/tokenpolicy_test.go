@@ -30,7 +30,7 @@ func TestMistakesLockOutOnlyTheirClients(t *testing.T) {
 	}
 }
 
-func TestAKeyThatExpiresHasNoClientForEarlierDataPlanes(t *testing.T) {
+func TestTheExpiryOfAKeyReachesTheDataPlane(t *testing.T) {
 	at := time.Date(2027, 3, 29, 10, 0, 0, 0, time.UTC)
 	expiring := Key{Hash: Hash("b"), Ends: "9f3a", Created: at.AddDate(0, -3, 0), Expires: at}
 	if read, err := ParseKey(expiring.Line()); read != expiring || err != nil {
@@ -95,7 +95,6 @@ func TestTheUserOfAKeyReachesTheDataPlane(t *testing.T) {
 		key.Hash = Hash("a")
 		sent, problems := ReadKeys(map[string][]byte{"research": []byte(key.Line())})
 		secret, _ := json.Marshal(sent)
-		// This is all that a released data plane looks at.
 		if sent[key.Hash] != "research" || strings.Contains(string(secret), until) || problems != nil {
 			t.Errorf("%s is sent as %s, %q", key.Line(), secret, problems)
 		}
@@ -114,5 +113,15 @@ func TestAKeyOfTwoUsersIsRefused(t *testing.T) {
 		if !maps.Equal(got, Keys{Hash("b"): "research"}) || len(problems) != 1 || strings.Contains(problems[0], "alice") {
 			t.Errorf("%s: got %v, %q", other, got, problems)
 		}
+	}
+}
+
+func TestAPrivatePolicyFromAControlPlaneOf090IsReadable(t *testing.T) {
+	var config Config
+	if err := json.Unmarshal([]byte(`{"allowedClients":["alice"],"APIKEYS":"private"}`), &config); err != nil || config.APIKeys {
+		t.Errorf("the policy is read as %+v: %v", config, err)
+	}
+	if keys, err := ParseKeys([]byte(`{"private":true,"0a":"alice"}`)); err != nil || !maps.Equal(keys, Keys{"0a": "alice"}) {
+		t.Errorf("its keys are read as %v: %v", keys, err)
 	}
 }

@@ -84,22 +84,20 @@ func TestARestartedEngineHasAnEmptyCache(t *testing.T) {
 
 func TestTheCallsOfPeersTakeRoomUntilTheyEnd(t *testing.T) {
 	for name, tc := range map[string]struct {
-		tellsEnd bool
-		then     func(Target)
-		runs     bool
+		then func(Target)
+		runs bool
 	}{
-		"after its first token": {true, func(at Target) { at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2}) }, true},
-		"after its end":         {true, func(at Target) { at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2, Ended: true}) }, false},
-		"without that peer":     {true, func(at Target) { at.Picker.LosePeer(7) }, false},
-		"without another peer":  {true, func(at Target) { at.Picker.LosePeer(9) }, true},
-		"of Gangway 0.4.0":      {false, func(Target) {}, false},
+		"after its first token": {func(at Target) { at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2}) }, true},
+		"after its end":         {func(at Target) { at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 2, Ended: true}) }, false},
+		"without that peer":     {func(at Target) { at.Picker.LosePeer(7) }, false},
+		"without another peer":  {func(at Target) { at.Picker.LosePeer(9) }, true},
 	} {
 		at, prompt := oneServer(nil), longPrompt(t, "first ")
 		at.Picker.shared.DescribeCache(at.Server, prefix.Engine{Tokens: 10_000})
-		at.Picker.Hear(prefixsync.Notice{From: 7, Server: at.Server.ID, ID: 2, Prompt: prompt, TellsEnd: tc.tellsEnd})
+		at.Picker.Hear(prefixsync.Notice{From: 7, Server: at.Server.ID, ID: 2, Prompt: prompt})
 		tc.then(at)
 		for i := range 10 {
-			at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})
+			at.Picker.Hear(prefixsync.Notice{Server: at.Server.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " ")), Ended: true})
 		}
 		if runs := isCached(at, prompt); runs != tc.runs {
 			t.Errorf("a call %s keeps its prompt from eviction: %t", name, runs)

@@ -184,7 +184,7 @@ func (p *Picker) Hear(n prefixsync.Notice) {
 		forecast := r.history.Begin(announcedSequence(n, n.Prompt), &m.caches)
 		m.load.BeginPromptOfPeer(r.Load, n.ID, forecast.Uncached)
 	}
-	if n.Ended || n.Prompt != nil && !n.TellsEnd {
+	if n.Ended {
 		r.history.End(n.ID, n.Refused)
 	}
 }

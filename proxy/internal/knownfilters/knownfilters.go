@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/auditlog"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/proxyfeature"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -31,28 +31,31 @@ const (
 // Known lists the route filters in the order in which a request passes through them.
 var Known = []string{CORS, TokenPolicy, Wasm, StoredResponses, Timeout, EndpointPicker, Mirror, Retry, Provider}
 
-// TokenPolicyMarkers are filter names that do not add a processing step. Each name shows that this proxy enforces one
-// feature of a TokenPolicy.
-var TokenPolicyMarkers = []string{
-	tokenpolicy.ModelsFilter, tokenpolicy.BudgetFilter, tokenpolicy.UserBudgetFilter, tokenpolicy.JWTFilter, tokenpolicy.AllowedClientsFilter,
-	tokenpolicy.CacheIsolationFilter, tokenpolicy.ListedUsersFilter,
+// withoutStep lists the route filters that do not add a processing step.
+var withoutStep = []string{
+	tokenpolicy.AllowedClientsFilter, tokenpolicy.CacheIsolationFilter,
+	// A control plane of 0.9 adds these empty filters to the routes of a TokenPolicy.
+	"token-policy-jwt", "token-policy-models", "token-policy-budget", "token-policy-user-budget", "token-policy-listed-users",
 }
 
 // Has reports whether this proxy supports the named route filter.
 func Has(name string) bool {
-	return slices.Contains(Known, name) || slices.Contains(TokenPolicyMarkers, name)
+	return slices.Contains(Known, name) || slices.Contains(withoutStep, name)
 }
 
-// Features returns the xDS client features that announce the filters and the features in package proxyfeature.
+// Features returns the xDS client features that this proxy announces.
 func Features() []string {
-	// These filters are supported too, but are not steps in a route's request processing.
-	others := []string{egress.ClusterFilter, egress.ProxyFilter, egress.LoginFilter, balancing.CheckKeyFilter, auditlog.Filter}
-	features := proxyfeature.Names()
-	for _, name := range slices.Concat(others, Known, TokenPolicyMarkers) {
-		features = append(features, proxyfeature.FilterPrefix+name)
+	features := []string{
+		xds.VirtualHostsFeature, xds.BaselineFeature,
+		// Without these, a control plane of 0.9 reports the Pod as outdated.
+		"gangway.dev/keep-alive", "gangway.dev/free-models", "gangway.dev/request-parameters", xds.FilterFeature + "model-choice",
 	}
-	slices.Sort(features)
-	return slices.Compact(features) // Some names appear both as a feature and as a filter.
+	// These filters are supported too, but do not belong to a route.
+	others := []string{egress.ClusterFilter, egress.ProxyFilter, egress.LoginFilter, balancing.CheckKeyFilter, auditlog.Filter}
+	for _, name := range slices.Concat(others, Known, withoutStep) {
+		features = append(features, xds.FilterFeature+name)
+	}
+	return features
 }
 
 // Unenforced returns an error if a route must not serve requests, because it is marked as closed or requires a filter

@@ -130,7 +130,7 @@ func (b *Backend) sample(inherited occupancy) demand.Load {
 		Evidence: b.Tally.Report(now),
 		Hung:     b.hungAddresses(),
 	}
-	l.Sizes, l.SizesAreCurrent = b.sizes.sample(b.advice.Load().BackendAdvice)
+	l.Sizes = b.sizes.sample()
 	l.SetSequences(sequences)
 	l.ByName = b.names.sample(whole, l.Demand(), b.unserved.sequences, p)
 	return l

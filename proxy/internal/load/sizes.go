@@ -66,20 +66,18 @@ func (b *Backend) SizeChanges() uint64 { return b.sizes.changes.Load() }
 // InheritedSize returns the capacity that other proxy Pods have measured for a server of the same role, scaled to one
 // rank. It returns zero once the Backend is older than inheritTime.
 func (b *Backend) InheritedSize(s *Server) demand.Size {
-	if b.sizes.isNew() {
+	if time.Since(b.sizes.since) <= inheritTime {
 		return b.advice.Load().MeasuredSize(s.role).Part(s.ranks)
 	}
 	return demand.Size{}
 }
 
 // sizeOfPort scales one rank's capacity to the whole port, assuming that all ranks are equal. Load reports give sizes
-// per port, as they do in earlier releases.
+// per port.
 func (s *Server) sizeOfPort(size demand.Size) demand.Size {
 	size.Slots = min(size.Slots*s.ranks, demand.MaxSlots)
 	return size
 }
-
-func (all *sizes) isNew() bool { return time.Since(all.since) <= inheritTime }
 
 // HasDemand reports whether this proxy Pod has work at a server, or any proxy Pod's requests occupy or wait for slots.
 func (b *Backend) HasDemand() bool {
@@ -102,20 +100,17 @@ func (b *Backend) WantsMoreOf(s *Server) bool {
 	return s.Slots() > 0 && 2*s.Slots() >= part
 }
 
-// sample returns each role's mean server capacity and whether these values reflect current traffic, for
-// demand.Load.Sizes and SizesAreCurrent.
-func (all *sizes) sample(advice *demand.BackendAdvice) (reported [demand.Roles]demand.Size, areCurrent bool) {
+// sample returns each role's mean server capacity, for demand.Load.Sizes.
+func (all *sizes) sample() (reported [demand.Roles]demand.Size) {
 	var byRole [demand.Roles][]demand.Size
 	for s, of := range all.byServer {
 		byRole[s.role] = append(byRole[s.role], s.sizeOfPort(of.size))
 	}
-	someAreMeasured := false
 	for role, servers := range byRole {
 		mean := all.smoothers[role].Add(demand.MeanSize(servers))
 		if !mean.Origin.IsFlag() { // Omit a size that comes from the engine's flags. The control plane knows the flags, and space in a Lease is scarce.
 			reported[role] = mean
 		}
-		someAreMeasured = someAreMeasured || mean.Origin == demand.Measured || advice.Measured[role] > 0
 	}
-	return reported, someAreMeasured && len(all.byServer) > 0 && !all.isNew()
+	return reported
 }

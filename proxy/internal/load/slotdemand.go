@@ -36,18 +36,11 @@ func (b *Backend) advise(a demand.BackendAdvice) {
 	if !reflect.DeepEqual(next.BackendAdvice, &a) {
 		next.BackendAdvice = &a
 	}
-	isInAdvice := func(claims []demand.Claim) bool { return slices.EqualFunc(claims, a.SlotClaims[a.Own], isAdvised) }
+	isInAdvice := func(claims []demand.Claim) bool { return slices.Equal(claims, a.SlotClaims[a.Own]) }
 	if !a.HasPeers() || slices.ContainsFunc(b.reported[:], isInAdvice) {
 		next.confirmed = time.Now()
 	}
 	b.advice.Store(&next)
-}
-
-// isAdvised reports whether a slot claim in the control plane's advice matches a claim that was reported. It ignores
-// the Fillable field, which the control plane of an earlier release omits.
-func isAdvised(reported, advised demand.Claim) bool {
-	reported.Fillable, advised.Fillable = 0, 0
-	return reported == advised
 }
 
 // SetCapacity sets the slots of the backend's request queue, or nil if the backend has no queue. The caller must not

@@ -93,8 +93,8 @@ func TestThePartOfADataPlaneInTheWindows(t *testing.T) {
 	}{
 		"alone":                           {demand.BackendAdvice{}, 1200},
 		"beside an idle one":              {demand.BackendAdvice{SlotClaims: [][]demand.Claim{backlog(29), nil}}, 1200},
-		"with an earlier control plane":   {demand.BackendAdvice{SlotClaims: [][]demand.Claim{{{Slots: 30}}, {{Slots: 90}}}}, 600},
-		"beside a release without claims": {demand.BackendAdvice{Others: []int{5, 9}}, 400},
+		"beside one that waits for slots": {demand.BackendAdvice{SlotClaims: [][]demand.Claim{{{Slots: 30}}, {{Slots: 90}}}}, 600},
+		"beside two without claims":       {demand.BackendAdvice{Others: []int{5, 9}}, 400},
 		"beside a smaller backlog":        {demand.BackendAdvice{SlotClaims: [][]demand.Claim{backlog(29), backlog(19)}}, 720},
 		"beside a far larger backlog":     {demand.BackendAdvice{SlotClaims: [][]demand.Claim{backlog(29), backlog(999)}}, 400},
 	} {

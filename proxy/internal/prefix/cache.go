@@ -77,8 +77,7 @@ type Engine struct {
 type Sequence struct {
 	ID     uint64
 	Prompt *Prompt
-	// OfPeer is true if another proxy Pod sent the request. Peer is then the sender's ID, which is 0 for Pods of
-	// Gangway 0.8.0 and earlier.
+	// OfPeer is true if another proxy Pod sent the request. Peer is then the sender's ID.
 	OfPeer bool
 	Peer   uint64
 	// Began is when this proxy Pod sent the request, or learned about it from a peer.

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// During an upgrade, data planes tell those of Gangway 0.4.0 of their prompts, and must find the same homes.
+// During an upgrade, data planes tell those of the last release of their prompts, and must find the same homes.
 func TestTextHasTheHashesOfTheLastRelease(t *testing.T) {
 	const released = "AAAAAAAAAAAAAAlohjo480a7R1EAAAAJM5U8eEqPV6gAAAEJP1AMK86BHJoAAAJVIKbtehOrWa4AAAVVdYfmF3ZEXyQAAAlo"
 	if got, _ := promptOf(t, `"model":"llm","tools":[{"a":1}],`+chat(text(0, 300), text(1, 2000), "yes")).MarshalText(); string(got) != released {

@@ -49,12 +49,6 @@ func startControlPlane(t *testing.T, n *network, models []*model) *controlPlane 
 	for plane := range planes {
 		c.addLease(planeName(plane))
 	}
-	for _, m := range models {
-		if m.OldSize > 0 {
-			load := demand.Load{Sizes: [demand.Roles]demand.Size{demand.Main: {Slots: m.OldSize, Origin: demand.Measured}}}
-			c.leases = append(c.leases, demand.Plane{Name: "gateway/old", Report: demand.Report{m.backendName(): load}, CanReport: true})
-		}
-	}
 	server, l := grpc.NewServer(), n.listen(controlPlaneAddress)
 	exchange.Register(server, c.serve)
 	peerrelay.Register(server, new(relayHub).serve)

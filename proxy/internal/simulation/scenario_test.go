@@ -87,9 +87,6 @@ type model struct {
 	MaxReplicas int
 	// ScaleDownDelay overrides the simulation's short scaleDownDelay.
 	ScaleDownDelay time.Duration
-	// OldSize is the measured server capacity that a third proxy Pod continues to report. That Pod runs version 0.4.0,
-	// and receives no requests.
-	OldSize int
 	// These failures occur at the given times. LosesNode takes down the first engine's node, Rollout replaces all
 	// engines, and each of MeshRestarts resets their connections, as a service mesh restart does.
 	LosesNode, Rollout time.Duration

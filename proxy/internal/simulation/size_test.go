@@ -128,13 +128,3 @@ func TestTheSizeFollowsLoadsThatAlternate(t *testing.T) {
 		}
 	}
 }
-
-func TestASizeOfAnEarlierReleaseEndsBesideNewDataPlanes(t *testing.T) {
-	for name, clients := range map[string][]*client{"agents": {agents(24)}, "no traffic": nil} {
-		m := autoscaled(2, onVLLM(1, 64, clients...))
-		m.OldSize = 2
-		if history := scale(t, 70*time.Second, m); history[len(history)-1].size != m.flag() {
-			t.Errorf("with %s, the size is %+v", name, history[len(history)-1].size)
-		}
-	}
-}

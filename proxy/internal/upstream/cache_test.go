@@ -65,11 +65,11 @@ func TestTheCallsOfLostPeersEnd(t *testing.T) {
 	c, prompt := cluster(routing.Cluster{Model: true}, nil, numbered(1)...), longPrompt(t, "first ")
 	s := &c.servers[0]
 	c.picks.DescribeCache(s.Record, prefix.Engine{Tokens: 10_000})
-	c.metrics.Hear(prefixsync.Notice{From: 7, Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt, TellsEnd: true})
+	c.metrics.Hear(prefixsync.Notice{From: 7, Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt})
 	c.metrics.LosePeer(7)
 	wasCached := isCached(c, prompt)
 	for i := range 10 {
-		c.metrics.Hear(prefixsync.Notice{Cluster: "llm", Server: s.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})
+		c.metrics.Hear(prefixsync.Notice{Cluster: "llm", Server: s.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " ")), Ended: true})
 	}
 	if stays := isCached(c, prompt); !wasCached || stays {
 		t.Errorf("the prompt of a lost peer is cached: %t, and after other prompts have filled the cache: %t", wasCached, stays)
@@ -78,7 +78,7 @@ func TestTheCallsOfLostPeersEnd(t *testing.T) {
 
 func TestAServerThatRefusesConnectionsHasAnEmptyCache(t *testing.T) {
 	c, prompt := cluster(routing.Cluster{Model: true}, nil, routing.Server{Address: gangwaytesting.FreeAddress(t)}), longPrompt(t, "first ")
-	c.picker.Hear(prefixsync.Notice{Server: c.servers[0].ID, ID: 2, Prompt: prompt})
+	c.picker.Hear(prefixsync.Notice{Server: c.servers[0].ID, ID: 2, Prompt: prompt, Ended: true})
 	if !isCached(c, prompt) {
 		t.Fatal("the prompt of a peer is not cached")
 	}

@@ -126,7 +126,7 @@ webhooks:
       namespace: gangway-system
       path: /validate-policy
       port: 443
-  # This webhook only warns, and Gangway 0.3.0 does not serve its path during an upgrade.
+  # This webhook only warns.
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
@@ -155,7 +155,7 @@ webhooks:
       namespace: gangway-system
       path: /validate-guards
       port: 443
-  # This webhook only warns, and Gangway 0.4.0 does not serve its path during an upgrade.
+  # This webhook only warns.
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
@@ -261,7 +261,7 @@ webhooks:
       namespace: gangway-system
       path: /mutate-role-replicas
       port: 443
-  # Gangway 0.1.0 does not serve this path during an upgrade. Without the webhook, the controller restores the number.
+  # Without the webhook, the controller restores the number.
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None
@@ -293,7 +293,7 @@ webhooks:
       namespace: gangway-system
       path: /mutate-replicas
       port: 443
-  # Gangway 0.2.0 does not serve this path during an upgrade. Without the webhook, the autoscaler adds the replicas again.
+  # Without the webhook, the autoscaler adds the replicas again.
   failurePolicy: Ignore
   matchPolicy: Equivalent
   sideEffects: None

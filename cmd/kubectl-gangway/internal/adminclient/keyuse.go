@@ -3,7 +3,6 @@ package adminclient
 import (
 	"context"
 	"errors"
-	"net/http"
 	"net/url"
 	"path"
 
@@ -25,8 +24,5 @@ func (c *Client) ReadKeyUse(ctx context.Context, gateway string) (use adminapi.K
 		return use, err
 	}
 	err = c.get(ctx, token, adminapi.KeyUsePath, url.Values{"gateway": {gateway}}, nil, &use)
-	if apiErr, isAPIError := errors.AsType[*apiError](err); isAPIError && apiErr.status == http.StatusNotFound {
-		return use, errors.New("the control plane does not serve it, or is older than 0.9.0; upgrade Gangway")
-	}
 	return use, err
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/http"
 	"net/url"
 	"path"
 	"slices"
@@ -136,14 +135,9 @@ func (c *Client) readGateway(ctx context.Context, account string, q spending.Que
 	usage.Rows = []spending.Row{}
 	for _, part := range partsOf(q) {
 		var response adminapi.Usage
-		err := c.get(ctx, token, adminapi.UsagePath, adminapi.UsageValues(part), nil, &response)
-		if apiErr, isAPIError := errors.AsType[*apiError](err); isAPIError && apiErr.status == http.StatusBadRequest && q.ByUser {
-			return usage, fmt.Errorf("per-user usage requires control plane version 0.7.0 or later, so upgrade Gangway; the control plane returned: %w", err)
-		}
-		if err != nil {
+		if err := c.get(ctx, token, adminapi.UsagePath, adminapi.UsageValues(part), nil, &response); err != nil {
 			return usage, err
 		}
-		response.JoinSpellings()
 		response.Rows, response.Problems = append(usage.Rows, response.Rows...), append(usage.Problems, response.Problems...)
 		usage = response
 	}

@@ -90,8 +90,7 @@ func (e *entry) setDisabled(lines []*line, disables bool) (changed int, notes []
 	var unchanged, invalid int
 	for _, l := range lines {
 		switch {
-		// A key that two clients have is rejected. Releases before 0.9.0 skip a disabled line, so they would begin to
-		// accept the key for the other client.
+		// A key that two clients have is rejected already.
 		case l.problem != nil || disables && ofOthers.Has(l.Hash):
 			invalid++
 		case l.Disabled == disables:

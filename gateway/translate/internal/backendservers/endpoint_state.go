@@ -148,8 +148,8 @@ func (s *Servers) withEndpointState(of endpointState) *Servers {
 	if of.versions == nil {
 		return s
 	}
-	// A proxy Pod older than 0.7.0 avoids a failed version only if its servers are marked as draining. However, such a
-	// Pod treats a model or model name that has only draining servers as down.
+	// Envoy, which can serve the model on a second Gateway, avoids a failed version only if its servers are marked as
+	// draining. The mark must not leave the model or one of its names with only draining servers.
 	if marked := s.withDraining(of.versions.Failed); marked.Names == nil && marked.canServe() {
 		return marked
 	}

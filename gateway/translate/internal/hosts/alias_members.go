@@ -32,7 +32,7 @@ func (e entry) sharesAliasWith(other entry) bool {
 func (e entry) forwards() bool { return len(e.Backends) > 0 && e.served.Closed == "" }
 
 // heaviestFirst reorders the rules that share an alias so that the highest traffic weight comes first, because Envoy
-// and proxy Pods older than 0.6.0 use the first matching rule. All other rules get the same requests as before.
+// uses the first matching rule. All other rules get the same requests as before.
 func heaviestFirst(entries []entry) []entry {
 	positions := map[teamName][]int{}
 	for i, e := range entries {
@@ -76,7 +76,7 @@ func interchangeable(entries []entry, positions []int) map[ir.Value][]int {
 
 // weight returns the rule's traffic weight. It returns -1 if the rule responds with an error, as when a deleted model's
 // Service is removed before its route. That sorts the rule last, because as the first of an alias's rules it would make
-// the whole alias fail on older proxy Pods.
+// the whole alias fail on Envoy.
 func (e entry) weight() int32 {
 	if !e.forwards() {
 		return -1

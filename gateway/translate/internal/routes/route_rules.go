@@ -96,8 +96,8 @@ func namedPath(route *ir.Route) string {
 	}
 }
 
-// referTo returns a filter reference that carries the encoded rules in its Policy field, which is where released proxy
-// versions read them.
+// referTo returns a filter reference that carries the encoded rules in its Policy field, which is where the proxy
+// reads them.
 func referTo(rules routerules.Rules) []ir.FilterRef {
 	if rules == (routerules.Rules{}) {
 		return nil

@@ -37,7 +37,7 @@ type Message struct {
 	ValkeyFailure valkeyerror.Reason `json:"storeFailure,omitempty"`
 	// UsageDurability says how reliably Valkey keeps usage data.
 	UsageDurability valkeyerror.Usage `json:"usageStore,omitzero"`
-	// RecordsKeyUse is true if the proxy Pod records the use of API keys in Valkey. Releases before 0.9.0 never do.
+	// RecordsKeyUse is true if the proxy Pod records the use of API keys in Valkey.
 	RecordsKeyUse bool `json:"recordsKeyUse,omitempty"`
 	// AuditLog is zero if the proxy Pod has no audit log.
 	AuditLog auditlog.State `json:"auditLog,omitzero"`

@@ -33,7 +33,7 @@ const (
 // response. Older releases ignore the fields that newer releases add.
 type Notice struct {
 	// From identifies the sender, and is set by the Exchange. A Pod that reconnects counts as a new sender, because it
-	// may have dropped notices while it was disconnected. From is 0 for Gangway 0.8.0 and earlier.
+	// may have dropped notices while it was disconnected.
 	From uint64 `json:"from,omitempty"`
 	// Cluster is the name of the backend, and Server is the ID of the load.Server.
 	Cluster string `json:"cluster"`
@@ -43,11 +43,10 @@ type Notice struct {
 	// Prompt is set in the notice that announces a prompt. It is nil once the server has finished processing the
 	// prompt.
 	Prompt *prefix.Prompt `json:"prompt,omitempty"`
-	// TellsEnd accompanies a Prompt, and promises a later notice with Ended. Gangway 0.4.0 sends neither TellsEnd nor
-	// Ended.
+	// TellsEnd accompanies every Prompt. Without it, a proxy Pod of 0.9 would treat the call as ended.
 	TellsEnd bool `json:"tellsEnd,omitempty"`
-	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. Like TellsEnd,
-	// it promises a later notice in which Ended is set.
+	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. Both
+	// promise a later notice in which Ended is set.
 	Occupies bool `json:"occupies,omitempty"`
 	// Further is the number of sequences that the call has in addition to its first. It accompanies Prompt or Occupies.
 	Further int `json:"further,omitempty"`

@@ -18,7 +18,7 @@ import (
 //  2. The new Pod requests the segments of its own servers from the peer with the oldest index, one response at a time.
 //
 // The peer keeps no state. Only one response is in flight for each new Pod, so a handoff does not flood the relay, which delivers
-// every message to all Pods. The messages are notices without a Cluster, which earlier releases ignore.
+// every message to all Pods. The messages are notices without a Cluster.
 
 const (
 	// handoffVersion identifies the format of the messages and segments. A Pod ignores other versions.

@@ -32,7 +32,7 @@ const (
 	complete result = "complete"
 	// incomplete means that the peers stopped responding or sent invalid data. The Pod uses the part that it received.
 	incomplete result = "incomplete"
-	// notOffered means that no peer has offered its index, as with peers of release 0.7.0.
+	// notOffered means that no peer has offered its index.
 	notOffered result = "not_offered"
 	// notNeeded means that no model uses the index, or that no peer has an older index.
 	notNeeded result = "not_needed"

@@ -19,8 +19,7 @@ type roster struct {
 	listener Listener
 
 	mu sync.Mutex
-	// peers is keyed by Notice.From. The timer is nil unless the peer's confirmation is outstanding. Pods of Gangway
-	// 0.8.0 and earlier share the key 0, and never confirm.
+	// peers is keyed by Notice.From. The timer is nil unless the peer's confirmation is outstanding.
 	peers map[uint64]*time.Timer
 }
 

@@ -94,9 +94,6 @@ func TestOnlyThePeersThatAreGoneAreLost(t *testing.T) {
 		"a Pod reconnects": {
 			[]step{{2, `{"from":1,"present":true}`}, {3, `{"from":7,"occupies":true}`}, {3, `{"from":3,"present":true}`}}, []uint64{5},
 		},
-		"a Pod of an earlier release cannot confirm": {
-			[]step{{4, `{"occupies":true}`}, {3, `{"from":1,"present":true}`}, {3, `{"from":3,"present":true}`}}, []uint64{0, 5},
-		},
 		"a Pod drops notices": {[]step{{3, `{"from":3,"dropped":true}`}}, []uint64{3}},
 		"all Pods leave":      {[]step{{2, ""}, {0, ""}}, []uint64{1, 3, 5}},
 	} {

@@ -19,8 +19,6 @@ type Account struct {
 	Identity
 	// User is the canonical name of the individual user on whose behalf the client sent the request. It can be empty.
 	User string
-	// spelling is the user's name exactly as it appears in the credential or the header, before canonicalization.
-	spelling string
 	// finder is the policy that FoundBy names. Its issuers determine how the user's name is compared.
 	finder *Policy
 	// Subject is ISSUER#SUBJECT if the client used a token. KeyEnds holds the last characters of the client's API key,

@@ -21,10 +21,9 @@ func (a Account) UserBudget() *spending.Limit {
 	return a.Spending.UserBudgets.OfUser(a.finder.UserClaims, a.FoundBy, a.Client, a.User)
 }
 
-// InLedger returns the client and its user as a ledger.Client. It uses the original spelling of the user's name, which
-// the ledger needs.
+// InLedger returns the client and its user as a ledger.Client.
 func (a Account) InLedger() ledger.Client {
-	return ledger.Client{FoundBy: a.FoundBy, Name: a.Client, User: a.spelling}
+	return ledger.Client{FoundBy: a.FoundBy, Name: a.Client, User: a.User}
 }
 
 // KeepUsage reports whether usage must be recorded in the ledger, because a policy configures prices, a budget or usage
@@ -58,6 +57,6 @@ func (all Accounts) Bill(arrived time.Time, cluster string) ledger.Bill {
 		}
 	}
 	payer := all.Payer()
-	b.Usage.Client, b.Usage.Price = ledger.Client{FoundBy: payer.Name, Name: payer.Client, User: payer.spelling}, pricing.InUsage.Price
+	b.Usage.Client, b.Usage.Price = ledger.Client{FoundBy: payer.Name, Name: payer.Client, User: payer.User}, pricing.InUsage.Price
 	return b
 }

@@ -102,7 +102,7 @@ func (p *Policy) identify(ctx context.Context, sent *Credentials, ofRoute []*Pol
 	client, key, refusal := p.findKey(sent)
 	if refusal == nil {
 		user, invalidName := p.userOfKey(client, key, sent)
-		return Account{Identity: Identity{p.Name, client}, User: spending.CanonicalUser(user), spelling: user, KeyEnds: key.Ends}, invalidName
+		return Account{Identity: Identity{p.Name, client}, User: spending.CanonicalUser(user), KeyEnds: key.Ends}, invalidName
 	}
 	if p.verifier == nil {
 		return Account{}, refusal
@@ -110,7 +110,7 @@ func (p *Policy) identify(ctx context.Context, sent *Credentials, ofRoute []*Pol
 	user, refusal := p.userOfToken(ctx, sent, refusal)
 	who := Account{Identity: Identity{p.Name, user.Client}, Subject: user.ID}
 	if sent.keepsUser || slices.ContainsFunc(ofRoute, (*Policy).asksForUsers) {
-		who.User, who.spelling = user.Name, user.Spelling
+		who.User = user.Name
 	}
 	return who, refusal
 }

@@ -47,7 +47,7 @@ func (l *Ledger) Enter(b *Bill) {
 }
 
 // correct replaces the estimate in a bill, which any proxy Pod may have entered, with the reported tokens. It records
-// only the differences, so that a proxy Pod of release 0.5.0, which ignores refunds, does not count the request twice.
+// only the differences, so that neither the charges nor the refunds contain the request twice.
 func (l *Ledger) correct(b *Bill, reported usage.Tokens) {
 	if !b.Estimated {
 		return
@@ -104,7 +104,7 @@ func (l *Ledger) charge(p page, r row, t spending.Totals) {
 		users.spend(user, t) // User rows break down their client's row, so a client without its own row gets no user rows.
 		return
 	}
-	l.count(users, row{users.storedAs(user, r.User), r.model}, t)
+	l.count(users, row{user, r.model}, t)
 }
 
 // recordCacheWrites records the tokens written to a prompt cache, but only if cache writes have their own price. vLLM

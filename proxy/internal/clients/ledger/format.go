@@ -29,11 +29,11 @@ import (
 //
 // The hash PAGE:WRITER holds the running totals that Valkey last saw from a writer, in the fields MODEL POLICY CLIENT.
 //
-// Proxy Pods of release 0.5.0 accept exactly these six numbers, and all proxy Pods rely on sums that only grow. Each
+// A line has exactly these six numbers, and proxy Pods rely on sums that only grow. Each
 // additional figure therefore has its own pages in the same format, with its name after gangway:usage:, such as
 // gangway:usage:refunded:{GATEWAY:2026-12-29}.
 //
-// Each page has a counterpart for users, which earlier releases never read, such as
+// Each page has a counterpart for users, such as
 // gangway:usage:users:refunded:{GATEWAY:2026-12-29}. Its fields are POLICY USER CLIENT, where USER is escaped as in a
 // URL path. The roster gangway:usage:users:roster:{2026-12} has such a field, with an empty value, for each named user
 // of a month. Its field #POLICY CLIENT holds the number of a client's users. If the listed spelling is not canonical,
@@ -97,9 +97,7 @@ func backgroundKey(id string) string {
 	return fmt.Sprintf("%sbackground:{%.16x}", keyPrefix, sha256.Sum256([]byte(id)))
 }
 
-// field returns the hash field in which the bill is stored. A bill with a user has a separate field, which hides it
-// from proxy Pods of release 0.6.0. Those Pods would correct only the client's usage, so the usage of its users could
-// then add up to more than the client's total.
+// field returns the hash field in which the bill is stored. A bill with a user has a separate field.
 func (b *Bill) field() string {
 	if b.Usage.Client.User != "" || slices.ContainsFunc(b.Budgets, func(c Charge) bool { return c.Client.User != "" }) {
 		return "userBill"

@@ -12,23 +12,13 @@ import (
 // This file keeps a proxy Pod's rosters (the users who are tracked by name in each month) in sync with the rosters in
 // Valkey.
 
-// registration is a user to add to the roster in Valkey. The embedded Client has the user's canonical name, and the
-// spelling field is the form of that name that the roster should list.
-type registration struct {
-	Client
-	spelling string
-}
-
 // registerUsers sends the unregistered users to the rosters in Valkey. If it returns nil, Valkey has accepted or
 // rejected every user who was unregistered at the time of the call. The caller holds store.writeMu.
 func (l *Ledger) registerUsers(now time.Time) error {
-	waiting := map[time.Time][]registration{}
+	waiting := map[time.Time][]Client{}
 	l.mu.Lock()
 	for month, r := range l.rosters {
-		waiting[month] = slices.Clone(r.mayBeLost)
-		for user, spelling := range r.unregistered {
-			waiting[month] = append(waiting[month], registration{user, spelling})
-		}
+		waiting[month] = slices.AppendSeq(slices.Clone(r.mayBeLost), maps.Keys(r.unregistered))
 	}
 	l.mu.Unlock()
 	for month, users := range waiting {
@@ -42,7 +32,7 @@ func (l *Ledger) registerUsers(now time.Time) error {
 	return nil
 }
 
-func (l *Ledger) register(month time.Time, users []registration, now time.Time) error {
+func (l *Ledger) register(month time.Time, users []Client, now time.Time) error {
 	fullClients := map[Client]bool{}
 	for part := range slices.Chunk(users, batchSize) {
 		hasCapacity, err := l.store.register(rosterKey(month), part, l.maxUsers, max(rosterExpiry(month).Sub(now), time.Minute))
@@ -52,7 +42,7 @@ func (l *Ledger) register(month time.Time, users []registration, now time.Time) 
 		l.mu.Lock()
 		for i, user := range part {
 			if hasCapacity[i] {
-				delete(l.roster(month).unregistered, user.Client)
+				delete(l.roster(month).unregistered, user)
 			} else {
 				fullClients[user.Whole()] = true
 			}
@@ -80,7 +70,7 @@ func (l *Ledger) registerAgain(s *sheet) {
 	for lost := range s.entries {
 		if lost.isNamedUser() {
 			r := l.roster(s.month())
-			r.mayBeLost = append(r.mayBeLost, registration{lost.canonical(l.claims), lost.User})
+			r.mayBeLost = append(r.mayBeLost, lost.canonical(l.claims))
 		}
 	}
 }

@@ -32,13 +32,13 @@ type roster struct {
 	// counts holds the number of named users of each client.
 	counts map[Client]int
 	// The full field marks the clients that have reached their user limit in Valkey. Their entry in counts can be below
-	// that limit, because release 0.7.0 registers each spelling of a user's name separately.
+	// that limit, because a stored roster can list several spellings of one user.
 	full map[Client]bool
-	// unregistered holds the first spelling of each user whom Valkey has not confirmed yet.
-	unregistered map[Client]string
+	// unregistered is the set of users whom Valkey has not confirmed yet.
+	unregistered map[Client]bool
 	// mayBeLost lists the users whose rows Valkey has lost. These users are registered again, but their rows are sent
 	// without waiting for the registration.
-	mayBeLost []registration
+	mayBeLost []Client
 	memory    int
 	// isRead is true once the users that other proxy Pods registered have been read from Valkey.
 	isRead bool
@@ -92,7 +92,7 @@ func (l *Ledger) enroll(at time.Time, sent Client) Client {
 	if counted.isNamedUser() {
 		r.add(user)
 		if l.store != nil {
-			r.unregistered[user] = sent.User
+			r.unregistered[user] = true
 		}
 	}
 	return counted
@@ -119,7 +119,7 @@ func (l *Ledger) roster(at time.Time) *roster {
 	month := spending.Month.Start(at)
 	r := l.rosters[month]
 	if r == nil {
-		r = &roster{users: map[Client]bool{}, counts: map[Client]int{}, full: map[Client]bool{}, unregistered: map[Client]string{}}
+		r = &roster{users: map[Client]bool{}, counts: map[Client]int{}, full: map[Client]bool{}, unregistered: map[Client]bool{}}
 		l.rosters[month] = r
 	}
 	return r
@@ -127,7 +127,7 @@ func (l *Ledger) roster(at time.Time) *roster {
 
 // unregisteredUsers returns the users whose rows in a sheet must not be sent yet, because Valkey has not registered
 // them. The caller holds the lock.
-func (l *Ledger) unregisteredUsers(s *sheet) map[Client]string {
+func (l *Ledger) unregisteredUsers(s *sheet) map[Client]bool {
 	if !s.ofUsers {
 		return nil
 	}

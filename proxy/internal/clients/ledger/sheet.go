@@ -19,7 +19,7 @@ type sheet struct {
 	// unsent lists the entries whose latest totals may not have reached Valkey.
 	unsent []*entry
 	// spent holds the known budget spending across all proxy Pods. It is nil if the sheet records usage rather than a
-	// budget. Users appear under their canonical names, whereas the entries field uses the stored spellings.
+	// budget. Users appear under their canonical names.
 	spent    map[Client]spending.Totals
 	variants map[Client]variants
 	claims   spending.UserClaims
@@ -70,12 +70,12 @@ func (s *sheet) markUnsent(e *entry) {
 
 // takeUnsent marks up to n unsent entries as sent, and returns them with their previous sent values. The entries of the
 // users in unregistered stay unsent.
-func (s *sheet) takeUnsent(n int, unregistered map[Client]string) (taken []*entry, sentBefore []spending.Totals) {
+func (s *sheet) takeUnsent(n int, unregistered map[Client]bool) (taken []*entry, sentBefore []spending.Totals) {
 	n = min(n, len(s.unsent))
 	first := s.unsent[:n]
 	s.unsent = s.unsent[n:]
 	for _, e := range first {
-		if _, isUnregistered := unregistered[e.canonical(s.claims)]; isUnregistered {
+		if unregistered[e.canonical(s.claims)] {
 			s.unsent = append(s.unsent, e)
 			continue
 		}

@@ -8,24 +8,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
-// One user can have several spellings, such as Alice@Example.com and alice@example.com. Release 0.7.0 treats them as different users,
-// and it can share Valkey with this release during an upgrade or after a rollback. Stored names are therefore never rewritten:
-//
-//   - Budgets and reports add up all stored spellings of a user.
-//   - Usage is stored under the canonical name.
-//   - Budget spending is stored under the spelling that the request used. A proxy Pod of 0.7.0 checks only that spelling, so it would
-//     otherwise grant the budget a second time.
-//   - The roster lists the first spelling of each user, and further spellings do not count toward spending.MaxUsers.
+// One user can have several spellings, such as Alice@Example.com and alice@example.com. The Ledger stores only canonical names,
+// but Valkey keeps usage for 400 days, and releases up to 0.9 stored other spellings too. Budgets and reports therefore add up all
+// stored spellings of a user. Stored names are never rewritten.
 
-const (
-	// maxSpellings is how many non-canonical spellings of a user's name get their own row in a budget. Further
-	// spellings use the canonical row, because an email address with 20 letters has a million spellings in upper and
-	// lower case.
-	maxSpellings = 4
-	// spellingsLifetime is how long the spellings of user names are cached after they were read from a roster in
-	// Valkey. The cache prevents clients from keeping Valkey busy with scans.
-	spellingsLifetime = 30 * time.Second
-)
+// spellingsLifetime is how long the spellings of user names are cached after they were read from a roster in Valkey. The
+// cache prevents clients from keeping Valkey busy with scans.
+const spellingsLifetime = 30 * time.Second
 
 // SetUserClaims tells the Ledger which names from tokens are compared without regard to case. Call it before Configure.
 func (l *Ledger) SetUserClaims(claims spending.UserClaims) {
@@ -85,19 +74,6 @@ func (s *sheet) addSpent(user Client, spelling string, t spending.Totals) {
 	s.variants[user] = v
 }
 
-// storedAs returns the name under which the sheet stores a request's usage, given how the request spelled the user's
-// name. Only budget sheets keep non-canonical spellings, up to maxSpellings per user.
-func (s *sheet) storedAs(user Client, spelling string) Client {
-	if !s.forBudget || !user.isNamedUser() || spelling == user.User {
-		return user
-	}
-	known := s.variants[user].bySpelling
-	if _, isKnown := known[spelling]; isKnown || len(known) < maxSpellings {
-		return user.spelled(spelling)
-	}
-	return user
-}
-
 // regroup recomputes which user each stored spelling belongs to, after a policy's userClaim has changed.
 func (s *sheet) regroup(claims spending.UserClaims) {
 	before := *s
@@ -130,7 +106,7 @@ type rosterSpellings struct {
 }
 
 // spellingsOf returns every name under which Valkey can hold a user's usage for a month. It finds them in the roster,
-// which lists all spellings that release 0.7.0 has used.
+// which lists all non-canonical spellings that usage is stored under.
 func (l *Ledger) spellingsOf(month time.Time, user Client) ([]string, error) {
 	key := policyMonth{user.FoundBy, month}
 	l.mu.Lock()

@@ -60,9 +60,8 @@ func TestSpellingsStoredByRelease070AddUp(t *testing.T) {
 	l.expect(t, byUser, "team Bob 1, team ada@example.com 5, team bob 1, team {{USER_ID}} 1")
 	l.expect(t, spending.Query{FoundBy: policy, Client: "team", User: "ADA@example.com", ByModel: true}, "ai/chat 5")
 
-	// Release 0.7.0 checks only this field for the spelling, so the field must include what this release has charged.
-	if got, want := server.Do(t, "HGET", userBudgets, "ai/keys Ada@Example.com team"), "\n "+formatTotals(times(2))+"\n"; got != want {
-		t.Errorf("release 0.7.0 finds %q, want %q", got, want)
+	if got, want := server.Do(t, "HGET", userBudgets, "ai/keys "+ada+" team"), "\n "+formatTotals(times(3))+"\n"; got != want {
+		t.Errorf("the canonical name has %q, want %q", got, want)
 	}
 	if got := server.Do(t, "HGET", userRoster, "#ai/keys team"); got != "6" {
 		t.Errorf("the roster counts %s users, want 6", got)
@@ -105,6 +104,18 @@ func TestAFullRosterOfRelease070KeepsItsUsers(t *testing.T) {
 	}
 }
 
+func TestAUserWhoIsListedUnderAnotherSpellingIsNotRegisteredAgain(t *testing.T) {
+	t.Parallel()
+	server := redis.Start(t)
+	server.Do(t, "HSET", userRoster, "ai/keys Ada@Example.com team", "", "#=ai/keys "+ada+" team", "", "#ai/keys team", 1)
+	l := openWithUsers(t, server.URL, spending.MaxUsers)
+	l.bill(noon, member(ada), "ai/chat")
+	l.expect(t, byUser, "team ada@example.com 1")
+	if got := server.Do(t, "HGET", userRoster, "#ai/keys team"); got != "1" {
+		t.Errorf("the roster counts %s users, want 1", got)
+	}
+}
+
 func TestManySpellingsAreOneUser(t *testing.T) {
 	t.Parallel()
 	server := redis.Start(t)
@@ -119,8 +130,8 @@ func TestManySpellingsAreOneUser(t *testing.T) {
 	planes[0].expect(t, byUser, fmt.Sprintf("team aaaaaaaa@x %d, team bob 1", requests))
 	planes[0].mustSync(t, noon)
 	s := planes[0].sheets[budgetPage(policy, spending.Month, noon).forClient(member("bob"))]
-	if user := member("aaaaaaaa@x"); s.spent[user] != times(requests) || len(s.variants[user].bySpelling) > len(planes)*maxSpellings {
-		t.Errorf("the budget has %+v under %d spellings", s.spent[user], len(s.variants[user].bySpelling))
+	if user := member("aaaaaaaa@x"); s.spent[user] != times(requests) || len(s.variants) > 0 {
+		t.Errorf("the budget has %+v and the spellings %v", s.spent[user], s.variants)
 	}
 }
 

@@ -67,7 +67,7 @@ func TestTheRowsOfUsersAddUpToTheirClient(t *testing.T) {
 	}
 }
 
-// Later releases read these keys, and earlier releases must find only the client in theirs.
+// Later releases read these keys.
 func TestFormatOfUsersInTheStore(t *testing.T) {
 	t.Parallel()
 	server := redis.Start(t)

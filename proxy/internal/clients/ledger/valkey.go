@@ -134,11 +134,11 @@ func (s *valkeyStore) claimBill(key, token string) (*Bill, error) {
 
 // register adds users to a roster (a list of known users) in Valkey. For each user, it reports whether that user's
 // client still has fewer than maxUsers users afterward. If so, the user is in the roster.
-func (s *valkeyStore) register(key string, users []registration, maxUsers int, keep time.Duration) (hasCapacity []bool, _ error) {
+func (s *valkeyStore) register(key string, users []Client, maxUsers int, keep time.Duration) (hasCapacity []bool, _ error) {
 	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
 		args := []any{key, maxUsers, int64(keep.Seconds())}
 		for _, user := range users {
-			args = append(args, counterPrefix+user.Whole().field(), user.spelled(user.spelling).field(), user.field())
+			args = append(args, counterPrefix+user.Whole().field(), user.field())
 		}
 		reply, err := redis.Values(registerScript.DoContext(ctx, conn, args...))
 		if err != nil {

@@ -30,8 +30,8 @@ type User struct {
 	// ID is ISSUER#SUBJECT, because a subject is unique only for its issuer.
 	ID string
 	// Name is ISSUER#VALUE, where VALUE comes from the UserClaim. It is empty if the token does not name a user. VALUE
-	// is in canonical form unless it is the subject, whereas Spelling contains it exactly as in the token.
-	Name, Spelling string
+	// is in canonical form unless it is the subject.
+	Name string
 }
 
 // GroupOf returns the issuer's URL for an unlisted client (one that is named after a claim in its token), and the
@@ -61,8 +61,8 @@ func (i *issuer) userOf(t *Token) (User, error) {
 	if err != nil {
 		return User{}, err
 	}
-	name, spelling, err := i.nameOf(claims, subject)
-	return User{Client: client, ID: i.qualified(subject), Name: name, Spelling: spelling}, err
+	name, err := i.nameOf(claims, subject)
+	return User{Client: client, ID: i.qualified(subject), Name: name}, err
 }
 
 // qualified prefixes a claim value with the issuer's URL, so that no other issuer can produce the same name.
@@ -109,9 +109,9 @@ func (i *issuer) clientOf(claims map[string]any, subject string) (string, error)
 	return i.qualified(value), nil
 }
 
-// nameOf returns the canonical name and the original spelling of a token's user. It falls back to the subject, so that
+// nameOf returns the canonical name of a token's user. It falls back to the subject, so that
 // a token without a usable claim still counts against a user's budget.
-func (i *issuer) nameOf(claims map[string]any, subject string) (name, spelling string, _ error) {
+func (i *issuer) nameOf(claims map[string]any, subject string) (string, error) {
 	claim := cmp.Or(i.UserClaim, "sub")
 	values := texts(find(claims, claim))
 	if !i.NamesUsersBySubject() {
@@ -119,20 +119,19 @@ func (i *issuer) nameOf(claims map[string]any, subject string) (name, spelling s
 	}
 	if len(values) == 0 || isUnverified(claims, claim) {
 		if subject == "" {
-			return "", "", nil
+			return "", nil
 		}
-		return i.bySubject(subject), i.bySubject(subject), nil
+		return i.bySubject(subject), nil
 	}
 	value := slices.Min(values)
 	if len(value) > spending.MaxUserName {
-		return "", "", fmt.Errorf("%w has %d bytes in the claim %q, but at most %d are allowed; shorten it, or set another userClaim",
+		return "", fmt.Errorf("%w has %d bytes in the claim %q, but at most %d are allowed; shorten it, or set another userClaim",
 			ErrUserName, len(value), claim, spending.MaxUserName)
 	}
-	spelling = i.qualified(value)
-	if canonical := spending.CanonicalUser(value); canonical != value && !i.NamesUsersBySubject() {
-		return i.qualified(canonical), spelling, nil
+	if !i.NamesUsersBySubject() {
+		value = spending.CanonicalUser(value)
 	}
-	return spelling, spelling, nil
+	return i.qualified(value), nil
 }
 
 // find returns a claim by its name, or a nested claim by a dotted path. The names in the path can contain dots

@@ -102,7 +102,7 @@ func TestTokensOfCommonIssuers(t *testing.T) {
 		configured := staffWith(oidctest.NewKey("another", "ES256").Public(), tc.public)
 		configured.URL, configured.ClientClaim, configured.Clients = issuer, tc.claim, []tokenpolicy.ListedClient{{Name: "team", Values: []string{tc.value}}}
 		user, err := verify(configure(&Shared{}, configured), signer.Sign(tc.header, oidctest.Claims(issuer, "llm", "ada").With(tc.claims)))
-		if want := (User{Client: "team", ID: issuer + "#ada", Name: issuer + "#ada", Spelling: issuer + "#ada"}); user != want || err != nil {
+		if want := (User{Client: "team", ID: issuer + "#ada", Name: issuer + "#ada"}); user != want || err != nil {
 			t.Errorf("%s: got %+v, want %+v (%v)", name, user, want, err)
 		}
 	}

@@ -4,7 +4,6 @@ package ratelimit
 
 import (
 	"context"
-	_ "embed" // for the script
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -14,8 +13,6 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	redigo "github.com/gomodule/redigo/redis"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
@@ -162,30 +159,4 @@ func TestWithdrawnCommandHasNoEffect(t *testing.T) {
 	if _, _, err := s.apply(alice, slow, change{}); err == nil || !strings.Contains(err.Error(), "withdrawn") {
 		t.Errorf("a command that arrives late gets %v", err)
 	}
-}
-
-//go:embed testdata/apply-0.2.0.lua
-var releasedScript string
-
-func TestCountersAreSharedWithTheLastRelease(t *testing.T) {
-	t.Parallel()
-	// A cluster with one shard may announce an address at which clients cannot reach it.
-	oneShard := redis.StartCluster(t, 1, "--cluster-announce-port", strings.TrimPrefix(gangwaytesting.FreeAddress(t), "127.0.0.1:"))[0]
-	for name, server := range map[string]*redis.Server{"one server": redis.Start(t), "cluster with one shard": oneShard} {
-		t.Run(name, func(t *testing.T) { testCountersAreSharedWithTheLastRelease(t, newOutageBehind(t, server.URL, server)) })
-	}
-}
-
-func testCountersAreSharedWithTheLastRelease(t *testing.T, o *outage) {
-	conn := o.server.Connect(t)
-	released := func(used, settled int) {
-		if _, err := redigo.NewScript(1, releasedScript).Do(conn, "gangway:quota:alice:", 0, 0, 0, 0, 0, 1, 6e10, 0, used, settled, 0, 0, 0, 0, 0); err != nil {
-			t.Fatal(err)
-		}
-	}
-	released(50_000, 0)
-	o.reserve(9000).Settle(7000)
-	o.expect(57_000, 7000)
-	released(-40_000, 10_000)
-	o.expect(17_000, 17_000)
 }

@@ -37,9 +37,11 @@ func TestDataPlanesShareCountersInACluster(t *testing.T) {
 		shards int
 		args   []string
 	}{
-		"one shard":               {shards: 1},
-		"three shards":            {shards: 3},
-		"redirects without hosts": {shards: 2, args: []string{"--cluster-preferred-endpoint-type", "unknown-endpoint"}},
+		"one shard": {shards: 1},
+		// A cluster with one shard may announce an address at which clients cannot reach it.
+		"one shard with a wrong address": {shards: 1, args: []string{"--cluster-announce-port", strings.TrimPrefix(gangwaytesting.FreeAddress(t), "127.0.0.1:")}},
+		"three shards":                   {shards: 3},
+		"redirects without hosts":        {shards: 2, args: []string{"--cluster-preferred-endpoint-type", "unknown-endpoint"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -141,7 +141,7 @@ func (m Model) Begin(call *responsewatch.Call, r *http.Request, p *payload.Reque
 	x = &Request{Model: m, protocol: protocols[m.Settings.Protocol], call: call, payload: p, decodeOnlyReason: Unsuited}
 	x.calls.start = m.Go
 	// A newer control plane can name a protocol that this proxy does not know. The request then goes only to a decode
-	// server, as it does in proxies of older releases.
+	// server.
 	if x.protocol == nil || p == nil || p.Form || x.call.Work != inference.Generates {
 		return x, nil
 	}

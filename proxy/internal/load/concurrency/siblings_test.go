@@ -120,10 +120,10 @@ func TestAnInheritedSizeIsHeldAgainstThePresentTraffic(t *testing.T) {
 		want      demand.Size
 		slots     int
 	}{
-		"a job that still runs":       {ofJob, jobWithReplicas, ofJob, 64},
-		"a job that has ended":        {ofJob, agents, flag64, 64},
-		"of 0.4.0, with a full cache": {measured(10), second{running: 7, cache: 0.7, output: 280}, measured(10), 10},
-		"of 0.4.0, and outdated":      {measured(2), agents, flag64, 64},
+		"a job that still runs":             {ofJob, jobWithReplicas, ofJob, 64},
+		"a job that has ended":              {ofJob, agents, flag64, 64},
+		"limited by a cache that is full":   {measured(10), second{running: 7, cache: 0.7, output: 280}, measured(10), 10},
+		"limited by a cache that has space": {measured(2), agents, flag64, 64},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withServer(t, flag64, func(t *testing.T, s *server) {

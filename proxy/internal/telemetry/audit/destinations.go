@@ -30,7 +30,7 @@ type destinations struct {
 
 	httpProxy egress.Proxy
 	// followsFlags is true if the destination comes from the command-line flags. That happens when the control plane
-	// sends no Destination, because it is an older version or the parameters are invalid.
+	// sends no Destination, because the parameters are invalid.
 	followsFlags bool
 }
 

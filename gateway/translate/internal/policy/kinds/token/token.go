@@ -37,10 +37,8 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 	if config.Spending != nil {
 		config.Spending.Gateway = gateway.String()
 	}
-	rejectsRequests := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
 	isolation, withoutKey := isolationFilters(c, &p.Spec, gateway)
-	accessFilters := append(accessFiltersOf(&p.Spec), isolation...)
-	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: config.APIKeys || rejectsRequests || len(accessFilters) > 0, Authenticates: config.APIKeys}}
+	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: rejectsRequests(&p.Spec, &config) || len(isolation) > 0, Authenticates: config.APIKeys}}
 	if withoutKey.Found() {
 		result.IsAccessPolicy, result.Invalid = true, withoutKey
 	}
@@ -65,10 +63,10 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 	}
 	tokens := oidcConfigOf(c, p)
 	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, tokens.combinedProblem(result.Unresolved)
+	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, isolation...)
 	if result.IsPrivate {
-		config, hashes = tokenpolicy.CloseForEarlierReleases(config, hashes)
+		result.Filters = append(result.Filters, policy.NewFilter(tokenpolicy.AllowedClientsFilter, struct{}{}, nil))
 	}
-	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, accessFilters...)
 	hasValkey := c.Parameter(gateway, "rateLimitStore") != ""
 	result.Note = strings.TrimSpace(describeCounters(&config, hasValkey) + " " + describeUsage(&config, users, hasValkey))
 	result.Note = strings.TrimSpace(result.Note + " " + describeIsolation(&p.Spec))
@@ -78,6 +76,17 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 		result.Ignored.Add("spec.clients: their limits have no effect with scope: model, where all clients share a counter; use another scope")
 	}
 	return result
+}
+
+// rejectsRequests reports whether a policy can reject a request, rather than only count it or warn about it.
+func rejectsRequests(s *gangwayv1alpha1.TokenPolicySpec, c *tokenpolicy.Config) bool {
+	for _, budget := range policies.Budgets(s) {
+		if budget.OnLimit != tokenpolicy.Warn {
+			return true
+		}
+	}
+	enforcesLimits := c.OnLimit != tokenpolicy.Warn && (c.LimitsAnyClient() || c.LimitsOpenRequests())
+	return c.APIKeys || c.AllowedClients != nil || len(c.Models) > 0 || enforcesLimits
 }
 
 func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {

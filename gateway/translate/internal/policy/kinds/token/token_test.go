@@ -1,7 +1,6 @@
 package token
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
@@ -37,29 +37,32 @@ func TestOnlyAPolicyThatRefusesIsAGuard(t *testing.T) {
 	}
 }
 
-func TestANewGuardHasAFilterThatEarlierDataPlanesLack(t *testing.T) {
-	for spec, want := range map[string][]string{
-		"usage: {}, prices: [{model: a, input: '1'}]":            nil,
-		"budget: {tokens: 1, onLimit: warn}":                     nil,
-		"budget: {tokens: 1}, onLimit: warn":                     {tokenpolicy.BudgetFilter},
-		"clients: [{name: a, budget: {tokens: 1}}]":              {tokenpolicy.BudgetFilter},
-		"userBudget: {tokens: 1, onLimit: warn}":                 nil,
-		"userBudget: {tokens: 1}":                                {tokenpolicy.UserBudgetFilter},
-		"clients: [{name: a, userBudget: {tokens: 1}}]":          {tokenpolicy.UserBudgetFilter},
-		"clients: [{name: a, models: [small]}]":                  {tokenpolicy.ModelsFilter},
-		"allowedClients: [a], onLimit: warn":                     {tokenpolicy.AllowedClientsFilter},
-		"jwt: [{issuer: 'https://a.example', audiences: [llm]}]": {tokenpolicy.JWTFilter},
+func TestWhichRestrictionsMakeAnAccessPolicy(t *testing.T) {
+	for spec, want := range map[string]bool{
+		"usage: {}, prices: [{model: a, input: '1'}]":                                  false,
+		"budget: {tokens: 1, onLimit: warn}":                                           false,
+		"budget: {tokens: 1}, onLimit: warn":                                           true,
+		"clients: [{name: a, budget: {tokens: 1}}]":                                    true,
+		"userBudget: {tokens: 1, onLimit: warn}":                                       false,
+		"userBudget: {tokens: 1}":                                                      true,
+		"clients: [{name: a, userBudget: {tokens: 1}}]":                                true,
+		"clients: [{name: a, users: [{name: b, budget: {tokens: 1}}]}]":                true,
+		"clients: [{name: a, users: [{name: b, budget: {tokens: 1, onLimit: warn}}]}]": false,
+		"clients: [{name: a, models: [small]}]":                                        true,
+		"clients: [{name: a, models: []}]":                                             true,
+		"allowedClients: [a], onLimit: warn":                                           true,
+		"jwt: [{issuer: 'https://a.example', audiences: [llm]}]":                       true,
 	} {
 		c := objectindex.New()
 		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", spec))
 		c.Update(objects)
 		r := Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
-		var got []string
-		for _, f := range r.Filters[1:] {
-			got = append(got, f.Name)
+		if r.IsAccessPolicy != want {
+			t.Errorf("%s: IsAccessPolicy is %t", spec, r.IsAccessPolicy)
 		}
-		if !slices.Equal(got, want) || r.IsAccessPolicy != (want != nil) {
-			t.Errorf("%s: got the filters %q and IsGuard %t, want %q", spec, got, r.IsAccessPolicy, want)
+		isMarked := slices.ContainsFunc(r.Filters, func(f ir.Filter) bool { return f.Name == tokenpolicy.AllowedClientsFilter })
+		if isMarked != strings.Contains(spec, "allowedClients") {
+			t.Errorf("%s: its routes are marked as private: %t", spec, isMarked)
 		}
 	}
 }
@@ -80,29 +83,6 @@ func TestTheStatusOfAPolicyWithSignIn(t *testing.T) {
 		c.Update(objects)
 		if got := Kind.Translate(c, objects.Policies[0], types.NamespacedName{}).Unresolved; got.Reason != want {
 			t.Errorf("%s: got %+v, want %q", spec, got, want)
-		}
-	}
-}
-
-func TestEarlierReleasesCannotReadAPrivatePolicy(t *testing.T) {
-	for keys, count := range map[string]int{"": 0, "apiKeys: {secret: empty}": 0, "apiKeys: {secret: keys}": 1} {
-		c := objectindex.New()
-		objects := translatetest.Parse(t, translatetest.Gangway("TokenPolicy", "a", "allowedClients: [a], "+keys),
-			translatetest.Manifest("v1", "Secret", "empty", "data: {}"), translatetest.Manifest("v1", "Secret", "keys", "data: {a: c2stYQ==}"))
-		c.Update(objects)
-		f := Kind.Translate(c, objects.Policies[0], types.NamespacedName{}).Filters[0]
-
-		// This is how a data plane of 0.5.0 reads a policy. After an error, it closes the policy's routes.
-		var config struct {
-			APIKeys bool `json:"apiKeys"`
-		}
-		var known map[string]string
-		err := json.Unmarshal(f.Config, &config)
-		if err == nil && config.APIKeys {
-			err = json.Unmarshal(f.Secret, &known)
-		}
-		if err == nil || count > 0 && known[tokenpolicy.Hash("sk-a")] != "a" {
-			t.Errorf("with %q: got the error %v and the keys %v, want an error and all keys", keys, err, known)
 		}
 	}
 }

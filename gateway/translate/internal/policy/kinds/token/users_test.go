@@ -3,13 +3,11 @@ package token
 import (
 	"encoding/base64"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
@@ -90,31 +88,6 @@ func TestTheStatusSaysThatUsersAreNotKept(t *testing.T) {
 	for spec, want := range map[string]bool{withKeys: true, withIssuer: true, withKeys + "usage: {}": false, withKeys + "userBudget: {tokens: 1}": false, "priority: 1": false} {
 		if note := translateWithKey(t, spec, "user=alice").Note; strings.Contains(note, "add usage: {}") != want {
 			t.Errorf("%s: got %q", spec, note)
-		}
-	}
-}
-
-func TestOlderDataPlanesCloseRoutesOnlyIfAListedUserCouldOverspend(t *testing.T) {
-	for _, test := range []struct {
-		userBudget, own string
-		closes          bool
-	}{
-		{"null", "{cost: '50'}", true},
-		{"null", "{cost: '50', onLimit: warn}", false},
-		{"{cost: '20'}", "{cost: '50', allowFreeModels: true}", false},
-		{"{cost: '20'}", "{cost: '5'}", true},
-		{"{cost: '20', onLimit: warn}", "{cost: '50'}", true},
-		{"{cost: '20', per: Day}", "{cost: '50'}", true},
-		{"{cost: '20'}", "{cost: '20', per: Day}", false},
-		{"{cost: '20'}", "{cost: '50', tokens: 9}", true},
-		{"{tokens: 9}", "{cost: '50'}", true},
-		{"{tokens: 9}", "{tokens: 10}", false},
-		{"{tokens: 9}", "{tokens: 8}", true},
-	} {
-		spec := fmt.Sprintf("userBudget: %s, clients: [{name: research, users: [{name: alice, budget: %s}]}]", test.userBudget, test.own)
-		filters := translateWithKey(t, withKeys+spec, "user=alice").Filters
-		if got := slices.ContainsFunc(filters, func(f ir.Filter) bool { return f.Name == tokenpolicy.ListedUsersFilter }); got != test.closes {
-			t.Errorf("%s: got %t", spec, got)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-# The fields that gangway-proxy 0.1.0 accepts. It refuses all resources of a type if one has another field. Do not add any.
+# Fields that all supported releases of gangway-proxy accept. A proxy rejects all resources of a type if one has an unknown field.
 envoy.config.cluster.v3.CircuitBreakers: ["*"]
 envoy.config.cluster.v3.Cluster.CommonLbConfig: ["*"]
 envoy.config.cluster.v3.Cluster.EdsClusterConfig: [eds_config, service_name]
