@@ -14,13 +14,11 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	"sigs.k8s.io/yaml"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-const (
-	currentCRDs = "../config/crd/bases"
-	// releasedCRDs are those of all releases, see hack/record-release.sh.
-	releasedCRDs = "../hack/compatibility/testdata/*/crds"
-)
+const currentCRDs = "../config/crd/bases"
 
 // A page of the reference has a section for each type, with the paths of its fields in the object and a table. That of a
 // type without fields has no rows.
@@ -121,26 +119,15 @@ func validate(t *testing.T, schema apiextensionsv1.JSONSchemaProps) string {
 func TestNewFieldsNameTheirVersion(t *testing.T) {
 	var chart struct{ Version string }
 	readYAML(t, "../charts/gangway/Chart.yaml", &chart)
-	// Fields are never removed, so the latest release has the most.
 	released := map[string]apiextensionsv1.JSONSchemaProps{}
-	for _, crd := range readCRDs(t, releasedCRDs) {
-		if countFields(schemaOf(crd)) > countFields(released[crd.Name]) {
-			released[crd.Name] = schemaOf(crd)
-		}
+	for _, crd := range readCRDs(t, filepath.Join(gangwaytesting.LastRecord(t), "crds")) {
+		released[crd.Name] = schemaOf(crd)
 	}
 	for _, crd := range readCRDs(t, currentCRDs) {
 		for _, message := range undated(crd, fields(t, crd), released[crd.Name], chart.Version) {
 			t.Error(message)
 		}
 	}
-}
-
-func countFields(schema apiextensionsv1.JSONSchemaProps) (n int) {
-	for name := range schema.Properties {
-		child, _ := find(schema, []string{name})
-		n += 1 + countFields(child)
-	}
-	return n
 }
 
 // undated returns an error for each field that is not in the previous release, and whose description does not name the

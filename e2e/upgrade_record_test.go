@@ -14,6 +14,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -66,6 +67,7 @@ func TestRecordObjects(t *testing.T) {
 	v.Namespace, v.Spec.Storage.PVCName = ns, "models"
 	v.Spec.GatewayRef.Namespace, v.Spec.GatewayRef.Name = ns, gateway.Name
 	v.Spec.EngineArgs.Omit = &[]aiinfrav1alpha1.EngineArg{"maxNumSeqs"}
+	v.Spec.GatewayRef.RequestParameters = &[]workloadv1alpha1.RequestParameters{{Defaults: &apiextensionsv1.JSON{Raw: []byte(`{"temperature":0.7}`)}}}
 	create(t, gang, partition, paused, plain, recovered, pending, v)
 	for _, ms := range []*workloadv1alpha1.ModelServing{partition, paused, plain, recovered} {
 		waitStable(t, ms)

@@ -18,12 +18,12 @@ out=$source/.record
 go -C hack/programs run . helm
 # This also builds the programs of the release.
 go -C hack/compatibility run ./record "$source" "$out"
-(cd "$source/docs" && awk -f "$OLDPWD/hack/headings.awk" -- *.md */*.md) >"$out/manual.txt"
 go test -vet=off ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
 go test -vet=off ./e2e/download -count=1 -run='^TestRecord' -record="$out"
 for test in TestRecordGateway TestRecordCountersInClusterMode TestRecordClients TestRecordTurns TestRecordSwaps TestRecordAliases \
   TestRecordBackgroundResponses TestRecordHeldRollouts TestRecordSchedules TestRecordKueueWorkloads TestRecordClaimTemplates \
-  TestRecordStandbyReplicas TestRecordSuspectPods TestRecordPauses TestRecordSaltsAndAuditLog; do
+  TestRecordStandbyReplicas TestRecordSuspectPods TestRecordPauses TestRecordSaltsAndAuditLog TestRecordAuditDestination \
+  TestRecordSettings TestRecordExclusions TestRecordKueueSwaps; do
   go test -vet=off ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
 done
 go test -vet=off ./hack/behavior -count=1 -run='^TestRecord' -release="$source" -record="$out"

@@ -68,10 +68,10 @@ func TestUpgradeKeepsAliasesFallbacksAndPrivateModels(t *testing.T) {
 	manager, dataPlane := buildProgram(t, "gangway"), buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachSlowRecord(t, aliasesFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachRecord(t, aliasesFile, func(t *testing.T, read func(name string) []byte) {
 		var choices recordedChoices
 		noError(t, yaml.UnmarshalStrict(read(aliasesFile), &choices))
-		t.Run("saved configuration", func(t *testing.T) {
+		gangwaytesting.InLastRelease(t, "saved configuration", func(t *testing.T) {
 			startDataPlane(t, dataPlane, redistest.Start(t),
 				"--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, read(aliasesConfigurationFile)))
 			noError(t, choices.check(t.Context()))

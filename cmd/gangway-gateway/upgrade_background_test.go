@@ -32,6 +32,7 @@ type recordedBackground struct {
 	Usage recordedUsage `json:"usage"`
 }
 
+// Each release's record keeps its saved configuration, because nothing else in the record has the key that opens the response IDs.
 func TestUpgradeCorrectsBackgroundBillsOnce(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)

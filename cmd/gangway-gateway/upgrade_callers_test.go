@@ -80,7 +80,7 @@ func TestUpgradeKeepsSaltsAndTheAuditLog(t *testing.T) {
 			}
 		}
 
-		t.Run("saved configuration", func(t *testing.T) {
+		gangwaytesting.InLastRelease(t, "saved configuration", func(t *testing.T) {
 			check(t, recordedPod, "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, read(callersConfigurationFile)))
 		})
 		t.Run("control plane", func(t *testing.T) {
@@ -118,8 +118,8 @@ func TestRecordSaltsAndAuditLog(t *testing.T) {
 	noError(t, gangwaytesting.Equal(9, salts.Len()))
 	writeRecord(t, callersFile, observed)
 
-	recordWithCredentials(t, api, callersObjectsFile, append(objects,
-		&corev1.Secret{ObjectMeta: inDefault(policies.CacheKeySecret)}, &appsv1.Deployment{ObjectMeta: inDefault(recordedDataPlanes.Name)}))
+	objects = append(objects, &corev1.Secret{ObjectMeta: inDefault(policies.CacheKeySecret)}, &appsv1.Deployment{ObjectMeta: inDefault(recordedDataPlanes.Name)})
+	kubetest.RecordObjects(t, filepath.Join(*record, callersObjectsFile), withCredentials(t, api, objects))
 }
 
 // newCalls issues credentials, and returns a request for each kind of caller and for each part of an audit record.

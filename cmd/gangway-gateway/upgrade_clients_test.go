@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -69,27 +70,28 @@ func TestUpgradeKeepsKeysSignInAndUsage(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachSlowRecord(t, clientsFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachRecord(t, clientsFile, func(t *testing.T, read func(name string) []byte) {
 		var clients recordedClients
 		noError(t, yaml.UnmarshalStrict(read(clientsFile), &clients))
-		saved := read(clientsConfigurationFile)
-		t.Run("saved configuration", func(t *testing.T) {
-			store := clients.Usage.restore(t)
+		gangwaytesting.InLastRelease(t, "saved configuration", func(t *testing.T) {
+			store, saved := clients.Usage.restore(t), read(clientsConfigurationFile)
 			startDataPlane(t, dataPlane, store, "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved))
 			clients.check(t, startUsageReader(t, dataPlane, store, saved))
-			clients.Usage.expectSameRosters(t, store)
 		})
 		t.Run("control plane", func(t *testing.T) {
 			api, store := startUpgradeAPIServer(t), clients.Usage.restore(t)
 			for _, o := range gangwaytesting.RecordedObjects(t, read(clientsObjectsFile)) {
 				api.Store(t, o)
+				noError(t, api.HasWhole(t.Context(), o))
 			}
 			controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
 			gangwaytesting.Eventually(t, "the control plane has tried the issuer", func(ctx context.Context) error {
 				return issuerIs(ctx, api, "IssuerUnavailable")
 			})
-			startDataPlane(t, dataPlane, store, "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api))
-			clients.check(t, startUsageReader(t, dataPlane, store, saved))
+			savedFile := filepath.Join(t.TempDir(), "saved")
+			startDataPlane(t, dataPlane, store, "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api), "--state-file="+savedFile)
+			clients.check(t, startUsageReader(t, dataPlane, store, awaitConfiguration(t, savedFile, issuerKeyField)))
+			clients.Usage.expectSameRosters(t, store)
 		})
 	})
 }
@@ -98,6 +100,10 @@ func TestUpgradeKeepsKeysSignInAndUsage(t *testing.T) {
 func (c recordedClients) check(t *testing.T, reader usageReader) {
 	t.Helper()
 	noError(t, reader.reports(t.Context(), c.Usage.Rows))
+	if c.Usage.KeyUse != nil {
+		keyUse, err := reader.keyUse(t.Context())
+		noError(t, errors.Join(err, gangwaytesting.Equal(c.Usage.KeyUse, keyUse)))
+	}
 	for _, credential := range c.Credentials {
 		if err := credential.check(t.Context()); err != nil {
 			t.Error(err)
@@ -139,7 +145,7 @@ func TestRecordClients(t *testing.T) {
 	}
 	saved := recordConfiguration(t, savedFile, clientsConfigurationFile, issuerKeyField)
 	writeRecord(t, clientsFile, recordedClients{credentials, recordUsage(t, store, saved, credentials)})
-	recordWithCredentials(t, api, clientsObjectsFile, objects)
+	kubetest.RecordObjects(t, filepath.Join(*record, clientsObjectsFile), withCredentials(t, api, objects))
 }
 
 // startAPIServerAsIssuer returns an API server with the objects of an input file, and with a Ready Pod for each model.
@@ -157,8 +163,8 @@ func startAPIServerAsIssuer(t *testing.T, input string, models ...string) (*kube
 	return api, objects
 }
 
-// recordWithCredentials records the current state of some objects, together with the API keys and the keys of the issuer.
-func recordWithCredentials(t *testing.T, api *kubetest.APIServer, file string, objects []client.Object) {
+// withCredentials returns the current state of some objects, together with the API keys and the keys of the issuer.
+func withCredentials(t *testing.T, api *kubetest.APIServer, objects []client.Object) []client.Object {
 	t.Helper()
 	var issuers corev1.ConfigMapList
 	noError(t, api.Client.List(t.Context(), &issuers, client.HasLabels{"gangway.dev/issuer-keys"}))
@@ -167,7 +173,7 @@ func recordWithCredentials(t *testing.T, api *kubetest.APIServer, file string, o
 	for _, o := range objects {
 		noError(t, api.Client.Get(t.Context(), client.ObjectKeyFromObject(o), o))
 	}
-	kubetest.RecordObjects(t, filepath.Join(*record, file), objects)
+	return objects
 }
 
 // issueKeys leaves a key in each state that the commands of a release can give it.
@@ -182,14 +188,20 @@ func issueKeys(t *testing.T, api *kubetest.APIServer) []credential {
 		{What: "a key during its overlap", Text: key("create", "rotated"), Answer: isServed},
 		{What: "the successor of that key", Text: key("rotate", "rotated", "--overlap="+outlastsRecord), Answer: isServed},
 		{What: "a revoked key", Text: key("create", "revoked"), Answer: isInvalid},
+		{What: "a disabled key", Text: key("create", "disabled"), Answer: `^401 .*"disabled_api_key"`},
+		{What: "a key that was enabled again", Text: key("create", "enabled"), Answer: isServed},
 		{What: "a key that has spent the budget of a day", Text: key("create", "daily"), Answer: isOverBudget},
 		{What: "a key that has spent the budget of a month", Text: key("create", "monthly"), Answer: isOverBudget},
 	}
 	key("revoke", "revoked")
+	key("disable", "disabled")
+	key("disable", "enabled")
+	key("enable", "enabled")
 	chatPage := key("create", "chat-page", "--for-users")
 	return append(keys, []credential{
 		{What: "the key of a user", Text: key("create", "team", "--user=Alice Smith"), Answer: isServed},
 		{What: "the key of a user who has spent the budget of a day", Text: key("create", "team", "--user=bob"), Answer: isOverBudget},
+		{What: "the key of a user who has spent their own budget", Text: key("create", "team", "--user=erin"), Answer: isOverBudget},
 		{What: "a user of a chat application", Text: chatPage, User: "carol@example.com", Answer: isServed},
 		{What: "a user who has spent the budget of a month", Text: chatPage, User: "dave@example.com", Answer: isOverBudget},
 	}...)

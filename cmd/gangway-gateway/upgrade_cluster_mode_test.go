@@ -38,12 +38,12 @@ func TestRecordCountersInClusterMode(t *testing.T) {
 }
 
 func TestUpgradeKeepsCountersInClusterMode(t *testing.T) {
-	dataPlane := buildDataPlane(t)
+	dataPlane, saved := buildDataPlane(t), gangwaytesting.ReadLastRecord(t, "data-plane.pb")
 	startServers(t)
 
-	gangwaytesting.ForEachRecord(t, clusterCountersFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachRelease(t, clusterCountersFile, func(t *testing.T, recorded []byte) {
 		var counters []map[string][]byte
-		noError(t, yaml.UnmarshalStrict(read(clusterCountersFile), &counters))
+		noError(t, yaml.UnmarshalStrict(recorded, &counters))
 		cluster := redistest.StartCluster(t, len(counters))
 		for i, shard := range cluster {
 			for key, value := range counters[i] {
@@ -55,7 +55,7 @@ func TestUpgradeKeepsCountersInClusterMode(t *testing.T) {
 		if empty < 0 {
 			t.Fatal("each shard has counters")
 		}
-		startDataPlane(t, dataPlane, cluster[empty], "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, read("data-plane.pb")))
+		startDataPlane(t, dataPlane, cluster[empty], "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved))
 		waitForPlugin(t)
 		if err := hasDebt(t.Context(), "key-of-alice"); err != nil {
 			t.Errorf("the recorded counter does not count: %v", err)

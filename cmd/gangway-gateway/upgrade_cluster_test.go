@@ -30,6 +30,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -84,14 +85,21 @@ func startReleasedCluster(t *testing.T, managerFlags ...string) releasedCluster 
 	return releasedCluster{c, store, startReleasedGateway(t, c.APIServer, store), stopManager}
 }
 
-// recordConfiguration waits until a proxy's saved configuration contains a string, and records the configuration.
-func recordConfiguration(t *testing.T, savedFile, file, text string) (saved []byte) {
+// recordConfiguration records the result of awaitConfiguration.
+func recordConfiguration(t *testing.T, savedFile, file, text string) []byte {
+	t.Helper()
+	saved := awaitConfiguration(t, savedFile, text)
+	noError(t, os.WriteFile(filepath.Join(*record, file), saved, 0o644))
+	return saved
+}
+
+// awaitConfiguration returns a proxy's saved configuration once it contains a string.
+func awaitConfiguration(t *testing.T, savedFile, text string) (saved []byte) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the configuration is saved", func(context.Context) (err error) {
 		saved, err = os.ReadFile(savedFile)
 		return errors.Join(err, gangwaytesting.Equal(true, strings.Contains(string(saved), text)))
 	})
-	noError(t, os.WriteFile(filepath.Join(*record, file), saved, 0o644))
 	return saved
 }
 
@@ -142,7 +150,7 @@ func upgradeCluster(t *testing.T, manager string, recorded []byte, outdated ...s
 	return storeRecord(t, recorded).upgrade(t, manager, outdated...)
 }
 
-// storeRecord starts an API server with the recorded objects, and none of today's programs.
+// storeRecord starts an API server with the recorded objects, and none of today's programs. It checks that no field is lost.
 func storeRecord(t *testing.T, recorded []byte) upgradedCluster {
 	t.Helper()
 	c := upgradedCluster{modelCluster: startCluster(t, "../..")}
@@ -157,7 +165,10 @@ func storeRecord(t *testing.T, recorded []byte) upgradedCluster {
 			condition["message"] = ""
 		}
 		c.Store(t, stored)
-		noError(t, c.HasWhole(t.Context(), o))
+		// Kueue's queues and flavors are only the surroundings of a record, and Gangway has no complete types for them.
+		if o.GroupVersionKind().Group != kueue.GroupVersion.Group || o.GetKind() == workloadKind {
+			noError(t, c.HasWhole(t.Context(), o))
+		}
 	}
 	return c
 }

@@ -117,6 +117,7 @@ func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Prefilled-By", transfer.Get("remote_host").Str)
 	w.Header().Set("Computed-By-Rank", r.Header.Get("X-Data-Parallel-Rank"))
 	w.Header().Set("Cache-Salt", gjson.GetBytes(body, "cache_salt").Str)
+	w.Header().Set("Parameters", gjson.GetBytes(body, "{temperature,top_k,chat_template_kwargs.enable_thinking}").Raw)
 	w.Header().Set("Plugin", r.Header.Get("Plugin"))
 	w.Header().Set("Content-Type", "application/json")
 	switch path := r.URL.Path; {

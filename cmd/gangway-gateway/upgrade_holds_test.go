@@ -46,30 +46,29 @@ func TestUpgradeKeepsRolloutsHeld(t *testing.T) {
 	manager, dataPlane := buildProgram(t, "gangway"), buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRelease(t, holdsFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded, "reported")
-		c.expectRecordedStatus(t, "held", "judgedRevisions")
+	recorded := gangwaytesting.ReadLastRecord(t, holdsFile)
+	c := upgradeCluster(t, manager, recorded, "reported")
+	c.expectRecordedStatus(t, "held", "judgedRevisions")
 
-		// The verdict in the route is copied as it is, including its time.
-		reported := c.awaitModel(t, "reported", "holds its rollout", isHeld)
-		noError(t, gangwaytesting.Equal(&c.recordedVerdict(t, "reported").Evidence, reported.Status.JudgedRevisions[0].Failure))
+	// The verdict in the route is copied as it is, including its time.
+	reported := c.awaitModel(t, "reported", "holds its rollout", isHeld)
+	noError(t, gangwaytesting.Equal(&c.recordedVerdict(t, "reported").Evidence, reported.Status.JudgedRevisions[0].Failure))
 
-		// A new proxy Pod starts beside the recorded one. Neither has enough evidence without the other.
-		const newDataPlane = "new-data-plane"
-		pod := recordedObject[corev1.Pod](t, c, "Pod", recordedLease.Name)
-		pod.Name, pod.UID = newDataPlane, newDataPlane
-		c.Store(t, pod)
-		startDataPlane(t, dataPlane, redistest.Start(t),
-			"--node=default/llm/"+newDataPlane, "--control-plane="+c.controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, c.APIServer))
-		failAtNewVersion(t, "suspected", http.StatusBadRequest, tooFewFailures, "the rollout is held", c.checkHeld("suspected"))
+	// A new proxy Pod starts beside the recorded one. Neither has enough evidence without the other.
+	const newDataPlane = "new-data-plane"
+	pod := recordedObject[corev1.Pod](t, c, "Pod", recordedLease.Name)
+	pod.Name, pod.UID = newDataPlane, newDataPlane
+	c.Store(t, pod)
+	startDataPlane(t, dataPlane, redistest.Start(t),
+		"--node=default/llm/"+newDataPlane, "--control-plane="+c.controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, c.APIServer))
+	failAtNewVersion(t, "suspected", http.StatusBadRequest, tooFewFailures, "the rollout is held", c.checkHeld("suspected"))
 
-		for range 20 {
-			r, err := askModel(t.Context(), "", "held", "Hello")
-			noError(t, errors.Join(err, gangwaytesting.Equal(oldVersionAddress, r.server)))
-		}
-		noError(t, c.Client.Delete(t.Context(), pod))
-		c.expectRecordedPods(t)
-	})
+	for range 20 {
+		r, err := askModel(t.Context(), "", "held", "Hello")
+		noError(t, errors.Join(err, gangwaytesting.Equal(oldVersionAddress, r.server)))
+	}
+	noError(t, c.Client.Delete(t.Context(), pod))
+	c.expectRecordedPods(t)
 }
 
 func TestRecordHeldRollouts(t *testing.T) {

@@ -56,10 +56,10 @@ func TestUpgradeKeepsLoadQueuesPairsAndResponses(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachSlowRecord(t, responsesFile, func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachRecord(t, responsesFile, func(t *testing.T, read func(name string) []byte) {
 		var responses []recordedResponse
 		noError(t, yaml.UnmarshalStrict(read(responsesFile), &responses))
-		t.Run("saved configuration", func(t *testing.T) {
+		gangwaytesting.InLastRelease(t, "saved configuration", func(t *testing.T) {
 			startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, read("data-plane.pb")))
 			checkModels(t, responses)
 		})

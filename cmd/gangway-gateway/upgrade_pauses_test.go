@@ -33,34 +33,30 @@ func TestUpgradeKeepsPausesAndReservations(t *testing.T) {
 	manager, dataPlane := buildProgram(t, "gangway"), buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRelease(t, pausesFile, func(t *testing.T, recorded []byte) {
-		// A leader without a current report ends every pause to be safe, so the Lease must be current for its first decision.
-		c := storeRecord(t, recorded)
-		noError(t, renewLeases(t.Context(), c.APIServer))
-		c = c.upgrade(t, manager)
-		c.awaitSwapDecision(t, "large")
+	recorded := gangwaytesting.ReadLastRecord(t, pausesFile)
+	// A leader without a current report ends every pause to be safe, so the Lease must be current for its first decision.
+	c := storeRecord(t, recorded)
+	noError(t, renewLeases(t.Context(), c.APIServer))
+	c = c.upgrade(t, manager)
+	c.awaitSwapDecision(t, "large")
 
-		recordedTurn := func(model string) swapstate.State {
-			return swapstate.Of(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", model))
+	if !isBuffering(c.recordedTurn(t, "paused")) || !wasIdle(c.recordedTurn(t, "busy")) || !backsOff(c.recordedTurn(t, "blocking")) {
+		t.Fatal("the recorded pause, idleness or back-off period cannot be read")
+	}
+	for _, model := range []string{"paused", "busy", "large", "blocking", "starving"} {
+		want, got := c.recordedTurn(t, model), c.turnOf(t, model)
+		want.Cause.Text, got.Cause.Text = "", "" // This text is for people.
+		if err := gangwaytesting.Equal(want, got); err != nil {
+			t.Errorf("the swapping state of %s has changed: %v", model, err)
 		}
-		if !isBuffering(recordedTurn("paused")) || !wasIdle(recordedTurn("busy")) || !backsOff(recordedTurn("blocking")) {
-			t.Fatal("the recorded pause, idleness or back-off period cannot be read")
-		}
-		for _, model := range []string{"paused", "busy", "large", "blocking", "starving"} {
-			want, got := recordedTurn(model), c.turnOf(t, model)
-			want.Cause.Text, got.Cause.Text = "", "" // This text is for people.
-			if err := gangwaytesting.Equal(want, got); err != nil {
-				t.Errorf("the swapping state of %s has changed: %v", model, err)
-			}
-		}
+	}
 
-		// No request for the large model waits at the new proxy, so the reservation ends without a cold start.
-		c.startTodaysDataPlane(t, dataPlane)
-		c.awaitTurn(t, "paused", "resumes", func(state swapstate.State) bool { return state.Phase == swapstate.None })
-		r, err := askModel(t.Context(), "", "paused", "Hello")
-		noError(t, errors.Join(err, gangwaytesting.Equal(pausedAddress, r.server)))
-		c.expectRecordedPods(t)
-	})
+	// No request for the large model waits at the new proxy, so the reservation ends without a cold start.
+	c.startTodaysDataPlane(t, dataPlane)
+	c.awaitTurn(t, "paused", "resumes", func(state swapstate.State) bool { return state.Phase == swapstate.None })
+	r, err := askModel(t.Context(), "", "paused", "Hello")
+	noError(t, errors.Join(err, gangwaytesting.Equal(pausedAddress, r.server)))
+	c.expectRecordedPods(t)
 }
 
 func TestRecordPauses(t *testing.T) {

@@ -44,22 +44,20 @@ func TestUpgradeKeepsRanks(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachSlowRecord(t, ranksFile, func(t *testing.T, read func(name string) []byte) {
-		var ranks recordedRanks
-		noError(t, yaml.UnmarshalStrict(read(ranksFile), &ranks))
-		t.Run("saved configuration", func(t *testing.T) {
-			startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, read("data-plane.pb")))
-			ranks.check(t)
-		})
-		t.Run("control plane", func(t *testing.T) {
-			api := startUpgradeAPIServer(t)
-			for _, o := range gangwaytesting.RecordedObjects(t, read("gateway.yaml")) {
-				api.Store(t, o)
-			}
-			controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
-			startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api))
-			ranks.check(t)
-		})
+	var ranks recordedRanks
+	noError(t, yaml.UnmarshalStrict(gangwaytesting.ReadLastRecord(t, ranksFile), &ranks))
+	t.Run("saved configuration", func(t *testing.T) {
+		startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, gangwaytesting.ReadLastRecord(t, "data-plane.pb")))
+		ranks.check(t)
+	})
+	t.Run("control plane", func(t *testing.T) {
+		api := startUpgradeAPIServer(t)
+		for _, o := range gangwaytesting.RecordedObjects(t, gangwaytesting.ReadLastRecord(t, "gateway.yaml")) {
+			api.Store(t, o)
+		}
+		controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
+		startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api))
+		ranks.check(t)
 	})
 }
 

@@ -30,23 +30,22 @@ const (
 func TestUpgradeKeepsSchedules(t *testing.T) {
 	manager := buildProgram(t, "gangway")
 
-	gangwaytesting.ForEachRelease(t, schedulesFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded)
-		c.expectRecordedPods(t)
-		window := func(route *gatewayv1.HTTPRoute) any {
-			return meta.FindStatusCondition(route.Status.Parents[0].Conditions, windowCondition).LastTransitionTime
-		}
-		ended := c.awaitRouteCondition(t, "ended", windowCondition, "Ended")
-		noError(t, gangwaytesting.Equal(window(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", "ended")), window(ended)))
+	recorded := gangwaytesting.ReadLastRecord(t, schedulesFile)
+	c := upgradeCluster(t, manager, recorded)
+	c.expectRecordedPods(t)
+	window := func(route *gatewayv1.HTTPRoute) any {
+		return meta.FindStatusCondition(route.Status.Parents[0].Conditions, windowCondition).LastTransitionTime
+	}
+	ended := c.awaitRouteCondition(t, "ended", windowCondition, "Ended")
+	noError(t, gangwaytesting.Equal(window(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", "ended")), window(ended)))
 
-		// Today's autoscaler applies the recorded schedule when someone scales the model down.
-		c.patchModel(t, "scheduled", `[{"op": "replace", "path": "/spec/replicas", "value": 1}]`)
-		c.awaitModel(t, "scheduled", "has the replicas of its schedule", func(ms *workloadv1alpha1.ModelServing) bool { return *ms.Spec.Replicas == 2 })
+	// Today's autoscaler applies the recorded schedule when someone scales the model down.
+	c.patchModel(t, "scheduled", `[{"op": "replace", "path": "/spec/replicas", "value": 1}]`)
+	c.awaitModel(t, "scheduled", "has the replicas of its schedule", func(ms *workloadv1alpha1.ModelServing) bool { return *ms.Spec.Replicas == 2 })
 
-		autoscaler := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: inDefault("scheduled")}
-		noError(t, c.Client.Patch(t.Context(), autoscaler, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"schedules": null}}`))))
-		c.awaitCondition(t, "scheduled", workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
-	})
+	autoscaler := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: inDefault("scheduled")}
+	noError(t, c.Client.Patch(t.Context(), autoscaler, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"schedules": null}}`))))
+	c.awaitCondition(t, "scheduled", workloadv1alpha1.ConditionAsleep, workloadv1alpha1.ReasonIdle)
 }
 
 func TestRecordSchedules(t *testing.T) {

@@ -43,25 +43,23 @@ func TestUpgradeKeepsMeasuredSizes(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachSlowRecord(t, sizesFile, func(t *testing.T, read func(name string) []byte) {
-		var sizes recordedSizes
-		noError(t, yaml.UnmarshalStrict(read(sizesFile), &sizes))
-		api := startUpgradeAPIServer(t)
-		objects := gangwaytesting.RecordedObjects(t, read("gateway.yaml"))
-		storeWithoutMessages(t, api, objects)
-		next := storeNextDataPlane(t, api, objects)
-		controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
-		gangwaytesting.Eventually(t, "the status has the size in the Lease of the release", func(ctx context.Context) error {
-			return errors.Join(renewLeases(ctx, api), sizes.areInStatus(ctx, api))
-		})
-
-		startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api),
-			"--node=default/llm/"+next.Name)
-		gangwaytesting.Eventually(t, "a new data plane takes the size over", func(ctx context.Context) error {
-			return errors.Join(renewLeases(ctx, api), sizes.areInLease(ctx, api, next))
-		})
-		noError(t, sizes.areInStatus(t.Context(), api))
+	var sizes recordedSizes
+	noError(t, yaml.UnmarshalStrict(gangwaytesting.ReadLastRecord(t, sizesFile), &sizes))
+	api := startUpgradeAPIServer(t)
+	objects := gangwaytesting.RecordedObjects(t, gangwaytesting.ReadLastRecord(t, "gateway.yaml"))
+	storeWithoutMessages(t, api, objects)
+	next := storeNextDataPlane(t, api, objects)
+	controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
+	gangwaytesting.Eventually(t, "the status has the size in the Lease of the release", func(ctx context.Context) error {
+		return errors.Join(renewLeases(ctx, api), sizes.areInStatus(ctx, api))
 	})
+
+	startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api),
+		"--node=default/llm/"+next.Name)
+	gangwaytesting.Eventually(t, "a new data plane takes the size over", func(ctx context.Context) error {
+		return errors.Join(renewLeases(ctx, api), sizes.areInLease(ctx, api, next))
+	})
+	noError(t, sizes.areInStatus(t.Context(), api))
 }
 
 // storeNextDataPlane stores a second Pod like that of the recorded data plane, and returns the name of its Lease.

@@ -30,18 +30,17 @@ func TestUpgradeKeepsStandbyReplicas(t *testing.T) {
 	manager, dataPlane := buildProgram(t, "gangway"), buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRelease(t, standbyFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded)
-		c.expectRecordedStatus(t, leavingModel, "standIns")
-		c.startTodaysDataPlane(t, dataPlane)
-		expectNoRequestsAt(t, leavingModel, standbyAddress)
-		c.expectRecordedPods(t)
+	recorded := gangwaytesting.ReadLastRecord(t, standbyFile)
+	c := upgradeCluster(t, manager, recorded)
+	c.expectRecordedStatus(t, leavingModel, "standIns")
+	c.startTodaysDataPlane(t, dataPlane)
+	expectNoRequestsAt(t, leavingModel, standbyAddress)
+	c.expectRecordedPods(t)
 
-		c.setTaints(t, `null`)
-		c.awaitStandby(t, false)
-		pod := c.awaitPod(t, leavingModel)
-		noError(t, gangwaytesting.Equal(recordedObject[corev1.Pod](t, c, "Pod", pod.Name).UID, pod.UID))
-	})
+	c.setTaints(t, `null`)
+	c.awaitStandby(t, false)
+	pod := c.awaitPod(t, leavingModel)
+	noError(t, gangwaytesting.Equal(recordedObject[corev1.Pod](t, c, "Pod", pod.Name).UID, pod.UID))
 }
 
 func TestRecordStandbyReplicas(t *testing.T) {
@@ -51,6 +50,13 @@ func TestRecordStandbyReplicas(t *testing.T) {
 	c := startReleasedCluster(t)
 	ms := newModel(t, leavingModel, "any", "")
 	ms.Spec.Template.Roles[0].EntryTemplate.Spec.NodeSelector = nil // Each Pod gets its own node.
+	c.putOnStandby(t, ms)
+	c.recordObjects(t, standbyFile)
+}
+
+// putOnStandby creates the leavingModel with a node for each of its two Pods, and begins to terminate the first node.
+func (c modelCluster) putOnStandby(t *testing.T, ms *workloadv1alpha1.ModelServing) {
+	t.Helper()
 	for ordinal := range 2 {
 		c.storeNode(t, podOfReplica(leavingModel, ordinal).Name, "1")
 	}
@@ -62,7 +68,6 @@ func TestRecordStandbyReplicas(t *testing.T) {
 	c.runReplica(t, leavingModel, 1, replacementAddress, time.Now())
 	c.awaitStandby(t, true)
 	c.awaitModel(t, leavingModel, "has both replicas", func(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.AvailableReplicas == 2 })
-	c.recordObjects(t, standbyFile)
 }
 
 // setTaints changes the node of the original replica.

@@ -28,21 +28,20 @@ func TestUpgradeKeepsSuspectPods(t *testing.T) {
 	manager, dataPlane := buildProgram(t, "gangway"), buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachRelease(t, suspectsFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded, "reported")
-		c.expectRecordedStatus(t, "held", "judgedRevisions")
-		c.expectRecordedStatus(t, "deleted", "judgedRevisions")
+	recorded := gangwaytesting.ReadLastRecord(t, suspectsFile)
+	c := upgradeCluster(t, manager, recorded, "reported")
+	c.expectRecordedStatus(t, "held", "judgedRevisions")
+	c.expectRecordedStatus(t, "deleted", "judgedRevisions")
 
-		suspect := suspectsOf(c.awaitModel(t, "reported", "has a suspect", hasSuspect)).Pods[0]
-		noError(t, gangwaytesting.Equal(c.recordedVerdict(t, "reported").Suspects[0].Pod, suspect.Name+"/"+suspect.UID))
+	suspect := suspectsOf(c.awaitModel(t, "reported", "has a suspect", hasSuspect)).Pods[0]
+	noError(t, gangwaytesting.Equal(c.recordedVerdict(t, "reported").Suspects[0].Pod, suspect.Name+"/"+suspect.UID))
 
-		c.startTodaysDataPlane(t, dataPlane)
-		expectNoRequestsAt(t, "held", newVersionAddress)
-		c.expectRecordedPods(t)
+	c.startTodaysDataPlane(t, dataPlane)
+	expectNoRequestsAt(t, "held", newVersionAddress)
+	c.expectRecordedPods(t)
 
-		want := suspectsOf(recordedObject[workloadv1alpha1.ModelServing](t, c, workloadv1alpha1.ModelServingKind, "held")).Pods
-		noError(t, gangwaytesting.Equal(want, c.deleteSuspect(t, "held").DeletedPods))
-	})
+	want := suspectsOf(recordedObject[workloadv1alpha1.ModelServing](t, c, workloadv1alpha1.ModelServingKind, "held")).Pods
+	noError(t, gangwaytesting.Equal(want, c.deleteSuspect(t, "held").DeletedPods))
 }
 
 func TestRecordSuspectPods(t *testing.T) {

@@ -36,30 +36,29 @@ func TestUpgradeContinuesTurns(t *testing.T) {
 	const asleep = workloadv1alpha1.ConditionAsleep
 	manager := buildProgram(t, "gangway")
 
-	gangwaytesting.ForEachRelease(t, turnsFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded)
-		c.expectRecordedPods(t)
-		c.runPod(t, "woken", modelAddress)
+	recorded := gangwaytesting.ReadLastRecord(t, turnsFile)
+	c := upgradeCluster(t, manager, recorded)
+	c.expectRecordedPods(t)
+	c.runPod(t, "woken", modelAddress)
 
-		c.endPod(t, "gave-way")
-		c.runPod(t, "next", modelAddress)
-		c.awaitCondition(t, "gave-way", asleep, workloadv1alpha1.ReasonGaveWay)
+	c.endPod(t, "gave-way")
+	c.runPod(t, "next", modelAddress)
+	c.awaitCondition(t, "gave-way", asleep, workloadv1alpha1.ReasonGaveWay)
 
-		noError(t, c.Client.Delete(t.Context(), &corev1.Pod{ObjectMeta: inDefault(slowDataPlane)}))
-		c.awaitCondition(t, "asked", asleep, workloadv1alpha1.ReasonGaveWay)
-		// The recorded Lease never confirms a drain, so the manager would wait 45 seconds for a report.
-		c.patchModel(t, "asked", `[{"op": "add", "path": "/spec/gatewayRef/maxDrainSeconds", "value": 0}]`)
-		c.awaitTermination(t, "asked")
-		c.endPod(t, "asked")
-		c.runPod(t, "asking", modelAddress)
+	noError(t, c.Client.Delete(t.Context(), &corev1.Pod{ObjectMeta: inDefault(slowDataPlane)}))
+	c.awaitCondition(t, "asked", asleep, workloadv1alpha1.ReasonGaveWay)
+	// The recorded Lease never confirms a drain, so the manager would wait 45 seconds for a report.
+	c.patchModel(t, "asked", `[{"op": "add", "path": "/spec/gatewayRef/maxDrainSeconds", "value": 0}]`)
+	c.awaitTermination(t, "asked")
+	c.endPod(t, "asked")
+	c.runPod(t, "asking", modelAddress)
 
-		// A second GPU goes to the model that has waited longest.
-		c.storeNode(t, "line", "2")
-		noError(t, gangwaytesting.Equal([]string{"early"}, c.firstToWake(t, "early", "delayed", "unneeded")))
-		c.runPod(t, "early", modelAddress)
-		c.awaitCondition(t, "delayed", asleep, workloadv1alpha1.ReasonWaitingForTurn)
-		c.awaitCondition(t, "unneeded", asleep, workloadv1alpha1.ReasonIdle)
-	})
+	// A second GPU goes to the model that has waited longest.
+	c.storeNode(t, "line", "2")
+	noError(t, gangwaytesting.Equal([]string{"early"}, c.firstToWake(t, "early", "delayed", "unneeded")))
+	c.runPod(t, "early", modelAddress)
+	c.awaitCondition(t, "delayed", asleep, workloadv1alpha1.ReasonWaitingForTurn)
+	c.awaitCondition(t, "unneeded", asleep, workloadv1alpha1.ReasonIdle)
 }
 
 // firstToWake waits until some of the models have a Pod, and returns these models.

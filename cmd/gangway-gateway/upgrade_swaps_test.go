@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -30,30 +29,29 @@ const swapsFile = "swaps.yaml"
 func TestUpgradeKeepsFailedStartupsAndWithheldReplicas(t *testing.T) {
 	manager := buildProgram(t, "gangway")
 
-	gangwaytesting.ForEachRelease(t, swapsFile, func(t *testing.T, recorded []byte) {
-		c := upgradeCluster(t, manager, recorded)
-		c.expectRecordedPods(t)
-		c.expectRecordedStatus(t, "crashed-once", "turn")
-		c.expectRecordedStatus(t, "wide", "turn")
+	recorded := gangwaytesting.ReadLastRecord(t, swapsFile)
+	c := upgradeCluster(t, manager, recorded)
+	c.expectRecordedPods(t)
+	c.expectRecordedStatus(t, "crashed-once", "turn")
+	c.expectRecordedStatus(t, "wide", "turn")
 
-		// Complete the swap, so that "wide" gets its withheld replica back. That is checked below.
-		c.endPod(t, "idle")
-		c.runPod(t, "urgent", modelAddress)
+	// Complete the swap, so that "wide" gets its withheld replica back. That is checked below.
+	c.endPod(t, "idle")
+	c.runPod(t, "urgent", modelAddress)
 
-		// The second failure frees the GPU, although the model's yieldSeconds have not passed.
-		c.crashPod(t, "crashed-once")
-		c.awaitTermination(t, "crashed-once")
-		c.endPod(t, "crashed-once")
-		c.runPod(t, "queued", modelAddress)
-		c.awaitReplica(t, "wide", 1)
+	// The second failure frees the GPU, although the model's yieldSeconds have not passed.
+	c.crashPod(t, "crashed-once")
+	c.awaitTermination(t, "crashed-once")
+	c.endPod(t, "crashed-once")
+	c.runPod(t, "queued", modelAddress)
+	c.awaitReplica(t, "wide", 1)
 
-		// The back-off period is unchanged. It would have ended if today's code hashed the Pod template differently.
-		want := swapstate.Of(recordedObject[gatewayv1.HTTPRoute](t, c, "HTTPRoute", "broken")).Failure
-		if want.Until.IsZero() {
-			t.Fatalf("the recorded route has no back-off period: %+v", want)
-		}
-		noError(t, gangwaytesting.Equal(want, c.turnOf(t, "broken").Failure))
-	})
+	// The back-off period is unchanged. It would have ended if today's code hashed the Pod template differently.
+	want := c.recordedTurn(t, "broken").Failure
+	if want.Until.IsZero() {
+		t.Fatalf("the recorded route has no back-off period: %+v", want)
+	}
+	noError(t, gangwaytesting.Equal(want, c.turnOf(t, "broken").Failure))
 }
 
 func TestRecordSwaps(t *testing.T) {

@@ -30,7 +30,7 @@ var (
 
 // No data plane connects, so the Gateway stays Programmed only if the recorded Lease is understood.
 func TestUpgradeKeepsTheGateway(t *testing.T) {
-	gangwaytesting.ForEachSlowRecord(t, "gateway.yaml", func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachRecord(t, "gateway.yaml", func(t *testing.T, read func(name string) []byte) {
 		// The control plane would also handle the Gateways of other tests.
 		api, err := kubetest.StartAPIServer(kubetest.APIServerOptions{})
 		if err != nil {
@@ -41,6 +41,9 @@ func TestUpgradeKeepsTheGateway(t *testing.T) {
 		objects := gangwaytesting.RecordedObjects(t, read("gateway.yaml"))
 		for _, o := range objects {
 			api.Store(t, o)
+			if isPolicy(o) {
+				noError(t, api.HasWhole(t.Context(), o))
+			}
 		}
 		before, err := programmed(t.Context(), api)
 		if err != nil {
@@ -81,6 +84,16 @@ func TestUpgradeKeepsTheGateway(t *testing.T) {
 			}
 		}
 	})
+}
+
+// Only the work in progress of the last release has to continue, but the objects of every release must stay readable.
+func TestUpgradeOpensTheObjectsOfWorkInProgress(t *testing.T) {
+	gangwaytesting.Variant(t)
+	for _, file := range []string{turnsFile, swapsFile, pausesFile, exclusionsFile, kueueSwapsFile, holdsFile, suspectsFile, standbyFile, schedulesFile} {
+		t.Run(file, func(t *testing.T) {
+			gangwaytesting.ForEachRelease(t, file, func(t *testing.T, recorded []byte) { storeRecord(t, recorded) })
+		})
+	}
 }
 
 // programmed returns the recorded Gateway, or an error if it is not Programmed.

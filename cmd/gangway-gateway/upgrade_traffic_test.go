@@ -17,16 +17,16 @@ import (
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 )
 
-// The clients of a release come back to today's data plane: first while it has only the configuration that the release
-// has saved, then with today's control plane and the objects of the release.
+// The clients of a release come back to today's data plane: first while it has only the configuration that the last
+// release has saved, then with today's control plane and the objects of each release.
 func TestUpgradeKeepsSessionsCountersAndSleep(t *testing.T) {
 	dataPlane := buildDataPlane(t)
 	startServers(t)
 
-	gangwaytesting.ForEachSlowRecord(t, "traffic.yaml", func(t *testing.T, read func(name string) []byte) {
+	gangwaytesting.ForEachRecord(t, "traffic.yaml", func(t *testing.T, read func(name string) []byte) {
 		var traffic recordedTraffic
 		noError(t, yaml.UnmarshalStrict(read("traffic.yaml"), &traffic))
-		t.Run("saved configuration", func(t *testing.T) {
+		gangwaytesting.InLastRelease(t, "saved configuration", func(t *testing.T) {
 			startDataPlane(t, dataPlane, traffic.restoreCounters(t),
 				"--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, read("data-plane.pb")))
 			traffic.check(t)

@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"errors"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +19,7 @@ import (
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 // readerAddress belongs to a second data plane, which knows usage only from the store.
@@ -30,6 +33,8 @@ type recordedUsage struct {
 	Rows   []spending.Row               `json:"rows"`
 	// RowsAfterRepetition is the report after one further request with each credential.
 	RowsAfterRepetition []spending.Row `json:"rowsAfterRepetition"`
+	// KeyUse is the report of when each API key was last used.
+	KeyUse map[string]adminapi.KeyRecord `json:"keyUse,omitempty"`
 }
 
 // restore moves the usage to the present day, because only that day and its month count for budgets.
@@ -39,11 +44,21 @@ func (u recordedUsage) restore(t *testing.T) *redistest.Server {
 	conn := connectStore(t, store)
 	for key, fields := range u.Hashes {
 		for field, value := range fields {
-			_, err := conn.Do("HSET", toToday.Replace(key), field, toToday.Replace(value))
+			_, err := conn.Do("HSET", toToday.Replace(key), field, withHeartbeatNow(key, field, toToday.Replace(value)))
 			noError(t, err)
 		}
 	}
 	return store
+}
+
+var heartbeatTime = regexp.MustCompile(`(?m)\d{10}$`)
+
+// withHeartbeatNow moves the last heartbeats about key use to the present, because the record of key use restarts after a long silence.
+func withHeartbeatNow(key, field, value string) string {
+	if !strings.HasPrefix(key, "gangway:usage:keys:") || field != "written" && field != "writers" {
+		return value
+	}
+	return heartbeatTime.ReplaceAllString(value, strconv.FormatInt(time.Now().Unix(), 10))
 }
 
 func (u recordedUsage) toToday() *strings.Replacer {
@@ -99,6 +114,16 @@ func (r usageReader) reports(ctx context.Context, want []spending.Row) error {
 	return errors.Join(err, gangwaytesting.Equal(want, got))
 }
 
+func (r usageReader) keyUse(ctx context.Context) (map[string]adminapi.KeyRecord, error) {
+	text, err := gangwaytesting.Get(ctx, "http://"+string(r)+adminapi.KeyUsePath+"?gateway="+recordedGateway.String())
+	if err != nil {
+		return nil, err
+	}
+	var use adminapi.KeyUse
+	err = json.Unmarshal([]byte(text), &use)
+	return use.Keys, errors.Join(err, gangwaytesting.Equal(nil, use.Problems))
+}
+
 // recordUsage reads the store of a release. It then repeats the requests, to learn what the release makes of these sums.
 func recordUsage(t *testing.T, store *redistest.Server, saved []byte, credentials []credential) recordedUsage {
 	t.Helper()
@@ -116,7 +141,18 @@ func recordUsage(t *testing.T, store *redistest.Server, saved []byte, credential
 		})
 		return rows
 	}
-	u := recordedUsage{Day: time.Now().UTC().Format(time.DateOnly), Rows: storedRows(), Hashes: readHashes(t, store)}
+	u := recordedUsage{Day: time.Now().UTC().Format(time.DateOnly), Rows: storedRows()}
+	gangwaytesting.Eventually(t, "the use of all accepted keys is stored", func(ctx context.Context) (err error) {
+		u.KeyUse, err = reader.keyUse(ctx)
+		for _, c := range credentials {
+			use, isKey := u.KeyUse[adminapi.KeyID(tokenpolicy.Hash(c.Text))]
+			if isKey && !strings.HasPrefix(c.Answer, "^401") && use.LastUsed.IsZero() {
+				err = errors.Join(err, errors.New(c.What+" counts as unused"))
+			}
+		}
+		return errors.Join(err, gangwaytesting.Equal(false, u.KeyUse[adminapi.KeyID(tokenpolicy.Hash(credentials[0].Text))].RecordedSince.IsZero()))
+	})
+	u.Hashes = readHashes(t, store)
 	for _, c := range credentials[1:] {
 		noError(t, c.check(t.Context()))
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -26,28 +27,47 @@ func ForEachRelease(t *testing.T, name string, test func(t *testing.T, recorded 
 // call read to get any file recorded for that release.
 func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(name string) []byte)) {
 	t.Helper()
-	for _, dir := range recordsWith(t, name) {
-		t.Run(filepath.Base(dir), func(t *testing.T) { test(t, readerOf(t, dir)) })
-	}
-}
-
-// ForEachSlowRecord is like ForEachRecord, for tests that take minutes over all releases. The release that introduced
-// the file and the last release always run. The releases between them are variants.
-func ForEachSlowRecord(t *testing.T, name string, test func(t *testing.T, read func(name string) []byte)) {
-	t.Helper()
-	dirs := recordsWith(t, name)
-	for i, dir := range dirs {
+	for _, dir := range recordDirs(t) {
+		_, err := os.Stat(filepath.Join(dir, name))
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			if i > 0 && i < len(dirs)-1 {
-				Variant(t)
-			}
 			test(t, readerOf(t, dir))
 		})
 	}
 }
 
-// recordsWith returns the directories of the records that contain the named file, newest release first.
-func recordsWith(t *testing.T, name string) (dirs []string) {
+// InLastRelease is like t.Run in the subtest of ForEachRecord for the last release, and does nothing for the other releases.
+func InLastRelease(t *testing.T, name string, test func(t *testing.T)) {
+	t.Helper()
+	if path.Base(t.Name()) == filepath.Base(LastRecord(t)) {
+		t.Run(name, test)
+	}
+}
+
+// ReadLastRecord returns a file that was recorded for the last release. Use it for what only has to survive an upgrade
+// from that release, such as work in progress or a proxy Pod's saved configuration.
+func ReadLastRecord(t *testing.T, name string) []byte {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(LastRecord(t), name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return content
+}
+
+// LastRecord returns the directory with the recorded files of the last release.
+func LastRecord(t *testing.T) string {
+	t.Helper()
+	return recordDirs(t)[0]
+}
+
+// recordDirs returns the directories of all records, newest release first.
+func recordDirs(t *testing.T) (dirs []string) {
 	t.Helper()
 	root, err := Root()
 	if err != nil {
@@ -55,13 +75,10 @@ func recordsWith(t *testing.T, name string) (dirs []string) {
 	}
 	// A test in hack/compatibility checks that the changelog names the commit of every record.
 	for _, commit := range releaseCommit.FindAllSubmatch(readerOf(t, root)("CHANGELOG.md"), -1) {
-		dir := filepath.Join(root, "hack/compatibility/testdata", string(commit[1]))
-		if _, err := os.Stat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
-			dirs = append(dirs, dir)
-		}
+		dirs = append(dirs, filepath.Join(root, "hack/compatibility/testdata", string(commit[1])))
 	}
 	if len(dirs) == 0 {
-		t.Fatalf("no release has %s", name)
+		t.Fatal("CHANGELOG.md names no commit of a release")
 	}
 	return dirs
 }

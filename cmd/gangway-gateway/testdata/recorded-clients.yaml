@@ -41,11 +41,12 @@ spec:
   targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}]
   apiKeys: {secret: api-keys}
   jwt: [{issuer: "https://127.0.99.1:28001", audiences: [llm], userClaim: sub}]
+  maxOutputTokens: 4096
   prices: [{model: priced, input: "0.20", output: "1.000001"}]
   clients:
   - {name: daily, budget: {per: Day, tokens: 1000000}}
-  - {name: monthly, budget: {per: Month, cost: "1"}}
-  # Each user of these two clients spends their budget with three responses.
-  - {name: team, userBudget: {per: Day, tokens: 2500000}}
+  - {name: monthly, budget: {per: Month, cost: "1", allowFreeModels: true}}
+  # Each user of these two clients spends their budget with three responses, except for erin, who needs only one.
+  - {name: team, userBudget: {per: Day, tokens: 2500000}, users: [{name: erin, budget: {per: Day, tokens: 1000000}}]}
   - {name: chat-page, userHeader: X-User, userBudget: {per: Month, cost: "2.5"}}
   - {name: batch, claimValues: ["system:serviceaccount:default:batch"]}

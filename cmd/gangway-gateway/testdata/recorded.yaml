@@ -201,6 +201,7 @@ spec:
   loadBalancing: {type: RoundRobin}
   queue: {requestsPerServer: 1, maxWaiting: 1}
   timeouts: {firstToken: 10m, betweenTokens: 1m}
+  quarantine: {enabled: false}
 ---
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy

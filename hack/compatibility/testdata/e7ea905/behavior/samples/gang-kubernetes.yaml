@@ -1,0 +1,42 @@
+# The default scheduler of Kubernetes 1.37 schedules one prefill and one decode replica together, and
+# the other replicas when there is capacity. Requires the GenericWorkload feature gate, but not Volcano.
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata:
+  name: gang-kubernetes
+  namespace: default
+spec:
+  replicas: 1
+  schedulerName: default-scheduler
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
+  template:
+    gangPolicy:
+      minRoleReplicas:
+        prefill: 1
+        decode: 1
+    roles:
+    - name: prefill
+      replicas: 2
+      entryTemplate:
+        spec:
+          containers:
+          - name: server
+            image: registry.example/llm:1
+            ports:
+            - containerPort: 8000
+            resources:
+              requests: {cpu: "1", memory: 1Gi, nvidia.com/gpu: "1"}
+              limits: {nvidia.com/gpu: "1"}
+    - name: decode
+      replicas: 2
+      entryTemplate:
+        spec:
+          containers:
+          - name: server
+            image: registry.example/llm:1
+            ports:
+            - containerPort: 8000
+            resources:
+              requests: {cpu: "1", memory: 1Gi, nvidia.com/gpu: "1"}
+              limits: {nvidia.com/gpu: "1"}

@@ -1,0 +1,2 @@
+slots: 8
+targetRequests: 6
