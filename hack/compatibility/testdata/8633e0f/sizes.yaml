@@ -1,2 +1,0 @@
-slots: 8
-targetRequests: 6
