@@ -45,9 +45,7 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 		}
 
 		env.startAndSettle()
-		if writes := env.childWrites(); len(writes) > 0 {
-			t.Errorf("writes after an upgrade: %v", writes)
-		}
+		env.expectOnlyTemplateMigration(objects)
 		for name, ms := range models {
 			before := withoutMessages(ms.Status)
 			if ms.Spec.GatewayRef != nil && before.Host == nil { // The upgrade records what the route serves.

@@ -10,10 +10,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -41,6 +43,7 @@ func testUpgrade(t *testing.T, recorded []byte) {
 	if gang.Spec.Selector[names.LabelServing] == "" {
 		migration = migrationFrom010(env)
 	}
+	migration = slices.Sorted(slices.Values(append(migration, env.templateMigration(objects)...)))
 	if diff := cmp.Diff(migration, env.childWrites(), cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("writes after an upgrade (-want +got):\n%s", diff)
 	}
@@ -80,6 +83,32 @@ func migrationFrom010(env *testEnv) []string {
 	}
 	// The two replicas of a role with a workerTemplate and no workers get their entry Services.
 	return slices.Concat(slices.Repeat([]string{"POST /api/v1/namespaces/" + env.ns + "/services"}, 2), labeling)
+}
+
+// templateMigration returns the sorted writes that record the Pod templates of Deployments from before Gangway 0.10.0,
+// and checks that they have not changed a Deployment's spec.
+func (env *testEnv) templateMigration(objects []*unstructured.Unstructured) (writes []string) {
+	env.Helper()
+	for _, o := range objects {
+		owner := metav1.GetControllerOf(o)
+		if o.GetKind() != "Deployment" || owner == nil || owner.Kind != "VLLMService" || o.GetAnnotations()["gangway.dev/pod-template"] != "" {
+			continue
+		}
+		recorded, d := &appsv1.Deployment{}, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: o.GetName()}}
+		env.must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, recorded))
+		env.get(d)
+		env.must(gangwaytesting.Equal(recorded.Spec, d.Spec))
+		writes = append(writes, "PUT /apis/apps/v1/namespaces/"+env.ns+"/deployments/"+o.GetName())
+	}
+	slices.Sort(writes)
+	return writes
+}
+
+func (env *testEnv) expectOnlyTemplateMigration(objects []*unstructured.Unstructured) {
+	env.Helper()
+	if diff := cmp.Diff(env.templateMigration(objects), env.childWrites(), cmpopts.EquateEmpty()); diff != "" {
+		env.Errorf("writes after an upgrade (-want +got):\n%s", diff)
+	}
 }
 
 // newRecordedEnv returns an environment without a manager, and the objects of a record moved to its namespace.
@@ -127,7 +156,7 @@ func (env *testEnv) expectRecordsKept(objects []*unstructured.Unstructured) {
 	for _, o := range objects {
 		status, _, _ := unstructured.NestedMap(o.Object, "status")
 		maps.DeleteFunc(status, func(field string, _ any) bool {
-			return !slices.Contains([]string{"currentRevision", "updateRevision", "roles", "standIns", "host", "podDefaults"}, field)
+			return !slices.Contains([]string{"currentRevision", "updateRevision", "roles", "standIns", "host"}, field)
 		})
 		records := o.DeepCopy()
 		records.Object["status"] = status
@@ -151,14 +180,15 @@ func (env *testEnv) startAndSettle() {
 	}
 }
 
-// expectUpgradeKeeps starts the manager, which must leave all objects as they were recorded.
+// expectUpgradeKeeps starts the manager, which must leave all objects as they were recorded, except for
+// templateMigration.
 func (env *testEnv) expectUpgradeKeeps(objects []*unstructured.Unstructured) {
 	env.Helper()
 	env.startAndSettle()
-	if writes := env.childWrites(); len(writes) > 0 {
-		env.Errorf("writes after an upgrade: %v", writes)
-	}
+	env.expectOnlyTemplateMigration(objects)
 	for _, o := range objects {
+		o = o.DeepCopy()
+		unstructured.RemoveNestedField(o.Object, "status", "podDefaults") // The migration of the template clears it.
 		if err := shared.HasWhole(env.Context(), o); err != nil {
 			env.Errorf("after an upgrade: %v", err)
 		}

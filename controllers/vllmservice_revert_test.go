@@ -25,14 +25,16 @@ func TestRevertReturnsToTheReplicaSetOfAnEarlierRelease(t *testing.T) {
 	d := deploymentOf(v)
 	r.waitForObject(d)
 
-	// StableTemplate has the defaults of Gangway 0.7.0.
+	// Gangway 0.7.0 ran the startup probe every 10 seconds, and did not record its templates.
 	earlier := v.DeepCopy()
 	earlier.Spec.Image = working
+	earlier.Spec.StartupProbe = &aiinfrav1alpha1.Probe{PeriodSeconds: new(int32(10))}
 	set := &appsv1.ReplicaSet{
 		ObjectMeta: metav1.ObjectMeta{
-			Name: d.Name + "-abc", OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(d, appsv1.SchemeGroupVersion.WithKind("Deployment"))},
+			Name: d.Name + "-abc", Annotations: map[string]string{"gangway.dev/pod-defaults": "7"},
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(d, appsv1.SchemeGroupVersion.WithKind("Deployment"))},
 		},
-		Spec: appsv1.ReplicaSetSpec{Selector: d.Spec.Selector, Template: vllm.StableTemplate(earlier)},
+		Spec: appsv1.ReplicaSetSpec{Selector: d.Spec.Selector, Template: vllm.Deployment(earlier).Spec.Template},
 	}
 	set.Spec.Template.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "abc"
 	r.create(set)

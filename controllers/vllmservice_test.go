@@ -42,8 +42,8 @@ func TestVLLMServiceBecomesReady(t *testing.T) {
 		Replicas: 1, ReadyReplicas: 1, LabelSelector: "gangway.dev/vllmservice=qwen",
 		DeploymentName: "qwen", ServiceName: "qwen", HTTPRouteName: "qwen",
 		GatewayRefName: "llm", GatewayRefNamespace: r.infra, Address: "http://qwen.example.com",
-		Conditions: v.Status.Conditions, PodDefaults: aiinfrav1alpha1.PodDefaultsStatus{Version: 9},
-		Host: &aiinfrav1alpha1.HostStatus{Claim: r.infra + "/llm/http/qwen.example.com", Admitted: true, Models: []string{"*"}},
+		Conditions: v.Status.Conditions,
+		Host:       &aiinfrav1alpha1.HostStatus{Claim: r.infra + "/llm/http/qwen.example.com", Admitted: true, Models: []string{"*"}},
 	}
 	if diff := cmp.Diff(want, v.Status); diff != "" {
 		t.Errorf("status (-want +got):\n%s", diff)

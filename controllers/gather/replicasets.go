@@ -16,11 +16,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 )
 
-// readRunningTemplates returns the templates of the Deployment's ReplicaSets that have Pods, without their
-// pod-template-hash label, in descending order of Ready Pods. The templates matter only during a rollout, so
-// ReplicaSets are neither cached nor read at other times. A ReplicaSet that the manager is not permitted to read is
-// skipped.
-func readRunningTemplates(ctx context.Context, live client.Reader, d *appsv1.Deployment, pods []*corev1.Pod) ([]corev1.PodTemplateSpec, error) {
+// readRunningReplicaSets returns the Deployment's ReplicaSets that have Pods, in descending order of Ready Pods. They
+// matter only during a rollout, so ReplicaSets are neither cached nor read at other times. A ReplicaSet that the manager
+// is not permitted to read is skipped.
+func readRunningReplicaSets(ctx context.Context, live client.Reader, d *appsv1.Deployment, pods []*corev1.Pod) ([]appsv1.ReplicaSet, error) {
 	if d == nil || d.Status.ObservedGeneration == d.Generation && d.Status.UpdatedReplicas >= d.Status.Replicas {
 		return nil, nil
 	}
@@ -43,10 +42,5 @@ func readRunningTemplates(ctx context.Context, live client.Reader, d *appsv1.Dep
 		}
 	}
 	slices.SortStableFunc(running, func(a, b appsv1.ReplicaSet) int { return cmp.Compare(b.Status.ReadyReplicas, a.Status.ReadyReplicas) })
-	templates := make([]corev1.PodTemplateSpec, len(running))
-	for i := range running {
-		templates[i] = running[i].Spec.Template
-		delete(templates[i].Labels, appsv1.DefaultDeploymentUniqueLabelKey)
-	}
-	return templates, nil
+	return running, nil
 }

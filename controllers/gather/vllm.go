@@ -56,7 +56,7 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 	}
 	s.Pods = pointers(pods.Items)
 	s.Blockers.Devices = readDeviceFailures(ctx, cmp.Or(g.Live, g.Cache), s.Pods)
-	s.RunningTemplates, err = readRunningTemplates(ctx, cmp.Or(g.Live, g.Cache), s.Deployment, s.Pods)
+	s.RunningReplicaSets, err = readRunningReplicaSets(ctx, cmp.Or(g.Live, g.Cache), s.Deployment, s.Pods)
 	if err != nil {
 		return fail(err)
 	}

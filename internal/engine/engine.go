@@ -150,8 +150,7 @@ func (e *Engine) isInNameOf(image string) bool { return containsAny(path.Base(im
 
 func (e *Engine) isOfficialImage(image string) bool { return isImage(image, e.officialImage) }
 
-// IsOfficialImage reports whether an image is named like an official vLLM or SGLang image, in any registry. The Pod
-// templates of VLLMServices depend on this function, so its results must not change.
+// IsOfficialImage reports whether an image is named like an official vLLM or SGLang image, in any registry.
 func IsOfficialImage(image string) bool {
 	return VLLM.isOfficialImage(image) || SGLang.isOfficialImage(image)
 }

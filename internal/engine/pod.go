@@ -9,9 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// This file defines what the Pod of any engine needs: probes, shared memory and time to shut down. These values appear
-// in the Pod template of every VLLMService, so changing any of them requires a new version of the defaults in
-// plan/vllm. Otherwise, an upgrade would restart those Pods.
+// This file defines what the Pod of any engine needs: probes, shared memory and time to shut down.
 
 // StartupSeconds is how long a large model may take to load.
 const StartupSeconds int32 = 30 * 60

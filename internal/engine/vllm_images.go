@@ -49,8 +49,7 @@ func VLLMShutdownSupport(image string) Support { return vllmSupportSince(18, ima
 // cache.
 var VLLMCachedTokens = NewSetting(Optional, "--enable-prompt-tokens-details")
 
-// TakesVLLMCachedTokens reports whether a container's vLLM is known to accept the VLLMCachedTokens flag. The Pod
-// templates of VLLMServices depend on this function, so its results must not change.
+// TakesVLLMCachedTokens reports whether a container's vLLM is known to accept the VLLMCachedTokens flag.
 func TakesVLLMCachedTokens(image string, command []string) bool {
 	support := vllmSupportSince(7, image)
 	return support == Supported || support == SupportUnknown && RunsVLLMServe(image, command)

@@ -53,6 +53,16 @@ func TemplateOf(ms *workloadv1alpha1.ModelServing) Template {
 	return t
 }
 
+// PodSettings returns a value that changes whenever the user edits the Pods of ms. Unlike a Template, it has none of
+// the defaults of the vllm and sglang plugins, so its hash is the same in every release.
+func PodSettings(ms *workloadv1alpha1.ModelServing) any {
+	roles := TemplateOf(engineplugin.WithoutPlugins(ms)).RoleHashes
+	if source := engineplugin.SourceOf(ms); source != nil {
+		return []any{roles, contextOf(source)}
+	}
+	return roles
+}
+
 // RoleReplicas returns the desired number of replicas of a role in a group with template t. It is the
 // value of the current spec or, for a role that was removed from the spec, the recorded value. It is 0
 // for a role that t does not have.

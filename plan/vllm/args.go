@@ -11,14 +11,14 @@ import (
 
 // arguments returns the arguments for vLLM's OpenAI-compatible server, which is the entrypoint of vLLM's images.
 // extraArgs come last, because vLLM uses the last value of a repeated flag.
-func arguments(v *aiinfrav1alpha1.VLLMService, end termination, version defaultsVersion) []string {
+func arguments(v *aiinfrav1alpha1.VLLMService, end termination) []string {
 	e := v.Spec.EngineArgs
 	args := []string{
 		"--model", v.Spec.ModelPath,
 		"--served-model-name", v.Spec.ModelName,
 		"--port", itoa(port(v)),
 	}
-	if version >= defaultsEngine && vllmspec.GetsCachedTokens(&v.Spec) {
+	if vllmspec.GetsCachedTokens(&v.Spec) {
 		args = append(args, engine.VLLMCachedTokens.Words()...)
 	}
 	for _, arg := range vllmspec.DefaultedArgs(&e) {
@@ -26,7 +26,7 @@ func arguments(v *aiinfrav1alpha1.VLLMService, end termination, version defaults
 			args = append(args, arg.Flag, arg.Value)
 		}
 	}
-	if version >= defaultsStart && vllmspec.TakesPositionalModel(&v.Spec) {
+	if vllmspec.TakesPositionalModel(&v.Spec) {
 		args = args[1:] // Without "--model", the path is the positional argument.
 	}
 	if e.GPUMemoryUtilization != "" {

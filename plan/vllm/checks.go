@@ -118,16 +118,20 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 	case d.DeletionTimestamp != nil:
 		return pending(v1alpha1.ReasonTerminating, fmt.Sprintf("the previous Deployment %q is still being deleted", name))
 	}
-	_, changed := deploymentUpdate(s)
-	needsUpdate := changed && !isOverwritten(faults, "Deployment")
 	r := pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf("Deployment %q is being updated", name))
-	if !needsUpdate && !isStatusStale(d) {
+	if !needsUpdate(s, faults) && !isStatusStale(d) {
 		r = excuseQueueTime(s, checkRollout(d, s.replicas()))
 	}
 	if s.withheld > 0 && r.reason == v1alpha1.ReasonDeploymentProgressing {
 		return pending(workloadv1alpha1.ReasonWithheld, "Pods for additional replicas will be created once the model that is being swapped in is scheduled")
 	}
 	return r
+}
+
+// needsUpdate reports whether the plan changes the Deployment in a way that outdates the Deployment's status.
+func needsUpdate(s Snapshot, faults []action.Fault) bool {
+	updated, changed := deploymentUpdate(s)
+	return changed && !isOverwritten(faults, "Deployment") && !isMigratedAt(updated, updated.Generation+1)
 }
 
 func isRolledOut(d *appsv1.Deployment, desired int32) bool {

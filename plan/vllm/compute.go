@@ -66,7 +66,9 @@ func Compute(s Snapshot, now time.Time) Plan {
 
 // decide adds to a snapshot the decisions that both the writes and the status depend on.
 func decide(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
-	return withAdmission(withServedRevisions(withSwapStatus(withScaleToZero(withWeights(withoutQueue(s), faults, now)))), now)
+	s = withRecord(withWeightsDefaults(withoutQueue(s)))
+	s = withTemplate(withWeights(s, faults, now))
+	return withAdmission(withServedRevisions(withSwapStatus(withScaleToZero(s))), now)
 }
 
 // adopt returns the writes that adopt orphaned objects, which have the VLLMService's labels but no controller.
@@ -115,9 +117,10 @@ func deploymentActions(s Snapshot) []action.Action {
 	case current == nil && s.awaitsWeights():
 		return nil
 	case current == nil:
-		d := newDeployment(s.VLLMService, newestDefaults(s))
+		d := newDeployment(s.VLLMService, s.template.record)
 		*d.Spec.Replicas -= s.withheld
 		recordWeights(d, s)
+		s.template.writeTo(&d.ObjectMeta)
 		submit(d, s)
 		return []action.Action{{Verb: action.Create, Object: d, Reason: reasonCreate}}
 	case !s.Route.Owner.Owns(current) || current.DeletionTimestamp != nil:

@@ -28,7 +28,7 @@ func readySnapshot(change ...func(*Snapshot)) Snapshot {
 		},
 	}
 	s := newSnapshot(v)
-	s.Deployment = Deployment(v)
+	s.Deployment = recordedDeployment(v)
 	s.Deployment.Generation = 7
 	s.Deployment.Status = appsv1.DeploymentStatus{
 		ObservedGeneration: 7, Replicas: 2, UpdatedReplicas: 2, ReadyReplicas: 2, AvailableReplicas: 2,
@@ -48,6 +48,14 @@ func readySnapshot(change ...func(*Snapshot)) Snapshot {
 		c(&s)
 	}
 	return s
+}
+
+// recordedDeployment returns the Deployment of a VLLMService without weights, as the manager stores it.
+func recordedDeployment(v *v1alpha1.VLLMService) *appsv1.Deployment {
+	d := Deployment(v)
+	r := record{Source: sourceOf(v), Template: d.Spec.Template}
+	r.writeTo(&d.ObjectMeta)
+	return d
 }
 
 // writes returns the writes of a plan by sequence, as "Verb Kind".
@@ -235,7 +243,7 @@ func TestCompute(t *testing.T) {
 				d.Spec.Template.Annotations = map[string]string{"kubectl.kubernetes.io/restartedAt": "now"}
 				d.Spec.Paused = true
 				d.Labels["x"] = "y"
-				d.Annotations = map[string]string{"deployment.kubernetes.io/revision": "3"}
+				d.Annotations["deployment.kubernetes.io/revision"] = "3"
 			})),
 			result{Phase: "Running", Message: allReady},
 		},

@@ -15,11 +15,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
-	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
-	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
-	"github.com/gangway-serving/gangway/plan/internal/compilecache"
-	"github.com/gangway-serving/gangway/plan/internal/loranames"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -31,19 +27,14 @@ const containerName = "vllm"
 // the Pod template later.
 const annotationPodAnnotations = "gangway.dev/pod-annotations"
 
-// Deployment returns the desired Deployment, without the mounts for spec.weights and without the defaults that depend
-// on the Gateway.
+// Deployment returns a new Deployment for a VLLMService, without its record, without the mounts for spec.weights and
+// without the defaults that depend on the Gateway.
 func Deployment(v *aiinfrav1alpha1.VLLMService) *appsv1.Deployment {
-	return newDeployment(v, latestDefaults)
+	src := sourceOf(v)
+	return newDeployment(v, &record{Source: src, Template: src.template(0)})
 }
 
-// StableTemplate returns a Pod template that depends only on the spec, and not on the release. Use it for hashes that are stored,
-// because the template in Deployment changes whenever Gangway gets a new default.
-func StableTemplate(v *aiinfrav1alpha1.VLLMService) corev1.PodTemplateSpec {
-	return newDeployment(v, defaultsNoShell).Spec.Template
-}
-
-func newDeployment(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *appsv1.Deployment {
+func newDeployment(v *aiinfrav1alpha1.VLLMService, r *record) *appsv1.Deployment {
 	d := &appsv1.Deployment{
 		TypeMeta:   metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: names.Deployment(v.Name)},
@@ -52,7 +43,7 @@ func newDeployment(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *app
 			Selector: &metav1.LabelSelector{MatchLabels: selector(v)},
 		},
 	}
-	setDeployment(d, v, version)
+	setDeployment(d, v, r)
 	return d
 }
 
@@ -64,25 +55,27 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 		// The rest of the spec may work only with the new weights, so the Deployment scales with its existing template.
 		updated.Spec.Replicas = new(s.replicas())
 		updated.Spec.Strategy = strategy(s.VLLMService.Spec.Strategy)
+		if s.deployed != nil {
+			s.deployed.writeTo(&updated.ObjectMeta)
+		}
 	} else {
-		version := defaultsFor(s)
-		setDeployment(updated, s.VLLMService, version)
-		recordPreviousDefaults(updated, s.VLLMService.Status.PodDefaults, version)
+		setDeployment(updated, s.VLLMService, s.template.record)
 		recordWeights(updated, s)
-		preservePreviousDownload(updated, s)
+		s.template.writeTo(&updated.ObjectMeta)
 	}
 	*updated.Spec.Replicas -= s.withheld
 	protectReadyPods(updated, s.Deployment)
 	setQueue(updated, s)
-	if reverted, _ := revertedTemplate(s); reverted != nil && !s.awaitsWeights() {
-		updated.Spec.Template = *reverted.DeepCopy()
+	if s.template.ofOldPods != nil && !s.awaitsWeights() {
+		updated.Spec.Template = *s.template.ofOldPods.DeepCopy()
 	}
+	finishMigration(updated, s.storedDeployment())
 	return updated, !equality.Semantic.DeepEqual(s.storedDeployment(), updated)
 }
 
 // setDeployment sets all of a Deployment's fields except those that belong to other clients: the status, spec.paused,
 // and their annotations on the Pod template.
-func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version defaultsVersion) {
+func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, r *record) {
 	in := route.ForVLLMService(v)
 	in.Owner.SetMetadata(d, in.Labels, in.UserLabels)
 	d.Spec.Replicas = ptr.To(ptr.Deref(v.Spec.Replicas, 1))
@@ -90,33 +83,30 @@ func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version
 	d.Spec.MinReadySeconds = 0
 	d.Spec.RevisionHistoryLimit = ptr.To[int32](10)
 	// Add the drain time to the deadline, because a new Pod may have to wait for the GPUs of a draining Pod.
-	deadline := int64(progressDeadlineSeconds(v)) + newTermination(&v.Spec, version).maxDrainSeconds
+	deadline := int64(progressDeadlineSeconds(v)) + newTermination(&v.Spec, r.Source.WaitsForRequests).maxDrainSeconds
 	d.Spec.ProgressDeadlineSeconds = ptr.To(int32(min(deadline, math.MaxInt32)))
-	if version > defaultsInitial && !hasTemplate(d, v, version) {
-		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationDefaults, itoa(int32(version)))
-	}
-	d.Spec.Template.Labels = podLabels(v)
-	d.Spec.Template.Annotations = podAnnotations(d, v)
+	d.Spec.Template.Labels = maps.Clone(r.Template.Labels)
+	d.Spec.Template.Annotations = podAnnotations(d, r.Template.Annotations)
 	delete(d.Annotations, annotationPodAnnotations)
-	if keys := slices.Sorted(maps.Keys(v.Spec.PodAnnotations)); len(keys) > 0 {
+	if keys := slices.Sorted(maps.Keys(r.Template.Annotations)); len(keys) > 0 {
 		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationPodAnnotations, strings.Join(keys, ","))
 	}
-	if spec := podSpec(v, version); !equalPods(d.Spec.Template.Spec, spec) {
-		d.Spec.Template.Spec = spec
+	if !equalPods(d.Spec.Template.Spec, r.Template.Spec) {
+		d.Spec.Template.Spec = *r.Template.Spec.DeepCopy()
 	}
 }
 
-// podAnnotations returns the Pod template's annotations: spec.podAnnotations, plus those that other clients have added,
+// podAnnotations returns the Pod template's annotations: the model's own, plus those that other clients have added,
 // for example with kubectl rollout restart.
-func podAnnotations(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService) map[string]string {
+func podAnnotations(d *appsv1.Deployment, own map[string]string) map[string]string {
 	annotations := maps.Clone(d.Spec.Template.Annotations)
 	if annotations == nil {
-		return maps.Clone(v.Spec.PodAnnotations)
+		return maps.Clone(own)
 	}
 	for key := range strings.SplitSeq(d.Annotations[annotationPodAnnotations], ",") {
 		delete(annotations, key)
 	}
-	maps.Copy(annotations, v.Spec.PodAnnotations)
+	maps.Copy(annotations, own)
 	return annotations
 }
 
@@ -131,15 +121,13 @@ func podLabels(v *aiinfrav1alpha1.VLLMService) map[string]string {
 	return labels
 }
 
-func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.PodSpec {
+func podSpec(v *aiinfrav1alpha1.VLLMService, waitsForRequests bool) corev1.PodSpec {
 	s := v.Spec.DeepCopy()
-	end := newTermination(s, version)
-	addVolumes(s, version)
-	if version >= defaultsExitLog {
-		for i := range s.InitContainers {
-			c := &s.InitContainers[i]
-			c.TerminationMessagePolicy = cmp.Or(c.TerminationMessagePolicy, corev1.TerminationMessageFallbackToLogsOnError)
-		}
+	end := newTermination(s, waitsForRequests)
+	addVolumes(s)
+	for i := range s.InitContainers {
+		c := &s.InitContainers[i]
+		c.TerminationMessagePolicy = cmp.Or(c.TerminationMessagePolicy, corev1.TerminationMessageFallbackToLogsOnError)
 	}
 	for i := range s.TopologySpreadConstraints {
 		// Without a selector, the scheduler would count no Pods, and the constraint would spread nothing.
@@ -148,7 +136,7 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 	}
 	pod := corev1.PodSpec{
 		InitContainers:     s.InitContainers,
-		Containers:         []corev1.Container{container(v, s, end, version)},
+		Containers:         []corev1.Container{container(v, s, end)},
 		Volumes:            s.Volumes,
 		ResourceClaims:     s.ResourceClaims,
 		NodeSelector:       s.NodeSelector,
@@ -171,33 +159,19 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		TopologySpreadConstraints:     s.TopologySpreadConstraints,
 		TerminationGracePeriodSeconds: ptr.To(end.gracePeriodSeconds()),
 	}
-	if version >= defaultsEngine && s.Weights != nil {
-		scripts := initcontainer.Scripts{DownloadImage: s.Weights.Image, UseShell: version < defaultsNoShell}
-		if version >= defaultsNoShell {
-			initcontainer.AddHubAccess(initcontainer.Of(&pod), &pod, s.Weights.SecretName)
-		}
-		compilecache.SeparateNodes(&pod, s.Weights.Model, scripts)
-		loranames.AcceptBoth(&pod, s.Weights.Model, scripts)
-		loranames.KeepHubName(&pod, s.Weights.Model)
-	}
-	if version >= defaultsNoSubPath && s.Weights != nil {
-		weightsmount.AvoidSubPaths(&pod)
-		compilecache.Extend(&pod, s.Weights.Model)
+	if s.Weights != nil {
+		addWeightsHelpers(&pod, s.Weights)
 	}
 	return pod
 }
 
-func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpec, end termination, version defaultsVersion) corev1.Container {
-	messagePolicy := corev1.TerminationMessageReadFile
-	if version >= defaultsExitLog {
-		messagePolicy = corev1.TerminationMessageFallbackToLogsOnError
-	}
+func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpec, end termination) corev1.Container {
 	c := corev1.Container{
 		Name:            containerName,
 		Image:           s.Image,
 		ImagePullPolicy: apiserverdefaults.PullPolicy(s.Image),
 		Command:         s.Command,
-		Args:            arguments(v, end, version),
+		Args:            arguments(v, end),
 		Ports: []corev1.ContainerPort{{
 			Name: names.PortHTTP, ContainerPort: port(v), Protocol: corev1.ProtocolTCP,
 		}},
@@ -205,18 +179,26 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 		EnvFrom:                  s.EnvFrom,
 		Resources:                defaultResources(s.Resources),
 		VolumeMounts:             s.VolumeMounts,
-		StartupProbe:             startupProbe(v, version),
+		StartupProbe:             startupProbe(v),
 		LivenessProbe:            livenessProbe(v),
 		ReadinessProbe:           readinessProbe(v),
 		Lifecycle:                end.lifecycle(port(v)),
 		SecurityContext:          s.SecurityContext,
 		TerminationMessagePath:   corev1.TerminationMessagePathDefault,
-		TerminationMessagePolicy: messagePolicy,
+		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 	}
-	if version >= defaultsEngine {
-		vllmspec.Server(c).AddVariables(&c)
-	}
+	vllmspec.Server(c).AddVariables(&c)
 	return c
+}
+
+func isServer(c corev1.Container) bool { return c.Name == containerName }
+
+// serverOf returns the container that runs vLLM, or nil if another client has removed it.
+func serverOf(pod *corev1.PodSpec) *corev1.Container {
+	if i := slices.IndexFunc(pod.Containers, isServer); i >= 0 {
+		return &pod.Containers[i]
+	}
+	return nil
 }
 
 func port(v *aiinfrav1alpha1.VLLMService) int32 { return cmp.Or(v.Spec.Port, names.DefaultPort) }

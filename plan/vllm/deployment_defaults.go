@@ -16,23 +16,25 @@ import (
 // pkg/apis/apps/v1/defaults.go in Kubernetes). Without these defaults, every reconciliation would find a difference and
 // update the Deployment.
 
-// equalPods reports whether two Pod specs are equivalent. It ignores defaulted values in volumes and init containers,
-// which have too many defaults to set. It also ignores the download script, and the resources of Gangway's init
-// containers, which are adjusted to the namespace when the Deployment is written.
+// equalPods reports whether two Pod specs differ at most in what normalizePod removes.
 func equalPods(a, b corev1.PodSpec) bool {
-	a, b = initcontainer.WithoutScript(a), initcontainer.WithoutScript(b)
-	for _, s := range []*corev1.PodSpec{&a, &b} {
-		parts := (&corev1.PodSpec{Volumes: s.Volumes, InitContainers: s.InitContainers}).DeepCopy()
-		apiserverdefaults.Remove(parts)
-		initcontainer.RemoveConcessions(parts)
-		for _, v := range parts.Volumes {
-			if v.Image != nil && v.Image.PullPolicy == "" {
-				v.Image.PullPolicy = apiserverdefaults.PullPolicy(v.Image.Reference)
-			}
+	return equality.Semantic.DeepEqual(normalizePod(a), normalizePod(b))
+}
+
+// normalizePod removes the defaulted values in volumes and init containers, which have too many defaults to set. It
+// also removes the resources of Gangway's init containers that are adjusted to the namespace when the Deployment is
+// written.
+func normalizePod(pod corev1.PodSpec) corev1.PodSpec {
+	parts := (&corev1.PodSpec{Volumes: pod.Volumes, InitContainers: pod.InitContainers}).DeepCopy()
+	apiserverdefaults.Remove(parts)
+	initcontainer.RemoveConcessions(parts)
+	for _, v := range parts.Volumes {
+		if v.Image != nil && v.Image.PullPolicy == "" {
+			v.Image.PullPolicy = apiserverdefaults.PullPolicy(v.Image.Reference)
 		}
-		s.Volumes, s.InitContainers = parts.Volumes, parts.InitContainers
 	}
-	return equality.Semantic.DeepEqual(a, b)
+	pod.Volumes, pod.InitContainers = parts.Volumes, parts.InitContainers
+	return pod
 }
 
 func defaultEnv(env []corev1.EnvVar) []corev1.EnvVar {

@@ -33,12 +33,12 @@ func TestDeploymentUpdateRevertsEveryChange(t *testing.T) {
 		"owner":              func(d *appsv1.Deployment) { d.OwnerReferences = nil },
 	}
 	v := readySnapshot().VLLMService
-	want := Deployment(v)
+	want := recordedDeployment(v)
 	for name, change := range changes {
 		t.Run(name, func(t *testing.T) {
-			current := Deployment(v)
+			current := recordedDeployment(v)
 			change(current)
-			got, changed := deploymentUpdate(Snapshot{VLLMService: v, Deployment: current})
+			got, changed := deploymentUpdate(Snapshot{VLLMService: v, Deployment: current, template: wantedTemplate{record: readRecord(current)}})
 			if diff := cmp.Diff(want, got); diff != "" || !changed {
 				t.Errorf("changed: %t (-want +got):\n%s", changed, diff)
 			}

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
@@ -117,6 +119,12 @@ func documents(t *testing.T, p Plan) []byte {
 			for _, a := range stage {
 				if a.Verb != action.Create {
 					t.Errorf("%s in an empty cluster", a.Verb)
+				}
+				if d, isDeployment := a.Object.(*appsv1.Deployment); isDeployment {
+					if r := readRecord(d); r == nil || !equality.Semantic.DeepEqual(r.Template.Spec.Containers, d.Spec.Template.Spec.Containers) {
+						t.Errorf("the record does not have the Deployment's template: %+v", r)
+					}
+					delete(d.Annotations, annotationRecord) // The compressed bytes depend on the Go version.
 				}
 				data, err := yaml.Marshal(a.Object)
 				if err != nil {

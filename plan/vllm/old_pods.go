@@ -39,7 +39,7 @@ func withServedRevisions(s Snapshot) Snapshot {
 			replicas = append(replicas, modelnames.Replica[*corev1.PodSpec]{Revision: templates[hash], IsAvailable: isAvailable})
 		}
 	}
-	s.Route.ServedRevisions = modelnames.NewServedRevisions(new(podSpec(s.VLLMService, latestDefaults)), replicas, namesOf)
+	s.Route.ServedRevisions = modelnames.NewServedRevisions(&s.template.Template.Spec, replicas, namesOf)
 	return s
 }
 
@@ -96,10 +96,8 @@ func serviceActions(s Snapshot) []action.Action {
 
 // portOfPod returns the port on which a Pod serves requests, or 0 if another client has removed that port.
 func portOfPod(pod *corev1.PodSpec) int32 {
-	for i := range pod.Containers {
-		if c := &pod.Containers[i]; c.Name == containerName && len(c.Ports) > 0 {
-			return c.Ports[0].ContainerPort
-		}
+	if c := serverOf(pod); c != nil && len(c.Ports) > 0 {
+		return c.Ports[0].ContainerPort
 	}
 	return 0
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // startupProbe returns the startup probe, which is enabled by default.
-func startupProbe(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *corev1.Probe {
+func startupProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
 	p := v.Spec.StartupProbe
 	if !enabled(p, true) {
 		return nil
@@ -22,7 +22,7 @@ func startupProbe(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *core
 	own, period := ptr.Deref(p, aiinfrav1alpha1.Probe{}), engine.ProbePeriodSeconds
 	// Keep the longer period if the user has set failureThreshold, because a shorter period would allow less time for
 	// startup.
-	if version >= defaultsNoSubPath && own.FailureThreshold == nil {
+	if own.FailureThreshold == nil {
 		period = engine.StartupPeriodSeconds
 	}
 	own.PeriodSeconds = cmp.Or(own.PeriodSeconds, &period)
@@ -74,7 +74,7 @@ func probe(p *aiinfrav1alpha1.Probe, initialDelay, failureThreshold int32) *core
 // startup, plus ten minutes for scheduling and pulling the image.
 func progressDeadlineSeconds(v *aiinfrav1alpha1.VLLMService) int32 {
 	const beforeStart = 10 * 60
-	p := startupProbe(v, latestDefaults) // All defaults versions allow the same startup time.
+	p := startupProbe(v)
 	if p == nil {
 		return engine.StartupSeconds + beforeStart
 	}

@@ -33,23 +33,20 @@ func TestProgressDeadlineCoversTheStartupBudget(t *testing.T) {
 	}
 }
 
-func TestOnlyNewTemplatesProbeEverySecondAndAllowTheSameTime(t *testing.T) {
+func TestStartupProbeRunsEverySecondUnlessTheUserTimesIt(t *testing.T) {
 	type timing struct{ period, failures int32 }
 	for name, tc := range map[string]struct {
-		startup          *v1alpha1.Probe
-		released, latest timing
+		startup *v1alpha1.Probe
+		want    timing
 	}{
-		"the default":          {nil, timing{10, 180}, timing{1, 1800}},
-		"the user's path":      {&v1alpha1.Probe{Path: "/ping"}, timing{10, 180}, timing{1, 1800}},
-		"the user's period":    {&v1alpha1.Probe{PeriodSeconds: new(int32(30))}, timing{30, 60}, timing{30, 60}},
-		"the user's threshold": {&v1alpha1.Probe{FailureThreshold: new(int32(720))}, timing{10, 720}, timing{10, 720}},
+		"the default":          {nil, timing{1, 1800}},
+		"the user's path":      {&v1alpha1.Probe{Path: "/ping"}, timing{1, 1800}},
+		"the user's period":    {&v1alpha1.Probe{PeriodSeconds: new(int32(30))}, timing{30, 60}},
+		"the user's threshold": {&v1alpha1.Probe{FailureThreshold: new(int32(720))}, timing{10, 720}},
 	} {
-		v := &v1alpha1.VLLMService{Spec: v1alpha1.VLLMServiceSpec{StartupProbe: tc.startup}}
-		for version, want := range map[defaultsVersion]timing{defaultsNoShellOpenRequests: tc.released, latestDefaults: tc.latest} {
-			c := podSpec(v, version).Containers[0]
-			if got := (timing{c.StartupProbe.PeriodSeconds, c.StartupProbe.FailureThreshold}); got != want || c.ReadinessProbe.PeriodSeconds != 10 {
-				t.Errorf("%s in version %d: got %v and the readiness probe %v, want %v", name, version, got, c.ReadinessProbe, want)
-			}
+		c := podSpec(&v1alpha1.VLLMService{Spec: v1alpha1.VLLMServiceSpec{StartupProbe: tc.startup}}, false).Containers[0]
+		if got := (timing{c.StartupProbe.PeriodSeconds, c.StartupProbe.FailureThreshold}); got != tc.want || c.ReadinessProbe.PeriodSeconds != 10 {
+			t.Errorf("%s: got %v and the readiness probe %v, want %v", name, got, c.ReadinessProbe, tc.want)
 		}
 	}
 }

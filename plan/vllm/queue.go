@@ -119,7 +119,7 @@ func replacesPods(updated *appsv1.Deployment, s Snapshot) bool {
 	isRestarting := slices.ContainsFunc(currentPods(s), func(pod *corev1.Pod) bool {
 		return restart != "" && s.ownsPod(pod) && pod.Annotations[podmeta.AnnotationRestartedAt] != restart
 	})
-	return scalesFromZero || isRestarting || hasUnappliedEdit(s)
+	return scalesFromZero || isRestarting || hasUnappliedEdit(updated, s)
 }
 
 // areAllPodsGated reports whether the Deployment has Pods and Kueue has admitted none of them.
@@ -129,27 +129,7 @@ func areAllPodsGated(s Snapshot) bool {
 }
 
 // hasUnappliedEdit reports whether the user has changed the Pod template, and the Deployment does not have that change
-// yet. It relies on the hash in the status, because an admission policy can make the desired and stored templates
-// differ permanently.
-func hasUnappliedEdit(s Snapshot) bool {
-	v, recorded := s.VLLMService, s.VLLMService.Status.PodDefaults
-	if s.awaitsWeights() || recorded.TemplateHash == "" || recorded.TemplateHash == templateHash(v, defaultsVersion(recorded.Version)) {
-		return false
-	}
-	edited := s.Deployment.DeepCopy()
-	setDeployment(edited, v, defaultsFor(s))
-	return !equality.Semantic.DeepEqual(edited.Spec.Template, s.Deployment.Spec.Template)
-}
-
-// templateHashForQueue returns the hash that hasUnappliedEdit needs in the next reconciliation, or "" if Kueue is not
-// in use. It keeps the old hash while an edit is being written with a new queue, because that write can fail.
-func templateHashForQueue(s Snapshot, version defaultsVersion) string {
-	switch {
-	case !s.Kueue.Enabled && s.submitted == nil:
-		return ""
-	case isQueueOutdated(s) && !isQueuePinned(s) && hasUnappliedEdit(s):
-		return s.VLLMService.Status.PodDefaults.TemplateHash
-	default:
-		return templateHash(s.VLLMService, version)
-	}
+// yet. A difference between the templates is not enough, because an admission policy can make them differ permanently.
+func hasUnappliedEdit(updated *appsv1.Deployment, s Snapshot) bool {
+	return s.template.isEdited && !s.awaitsWeights() && !equality.Semantic.DeepEqual(updated.Spec.Template, s.Deployment.Spec.Template)
 }

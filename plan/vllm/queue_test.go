@@ -187,8 +187,8 @@ func TestQueueLabelIsIgnoredWithoutKueue(t *testing.T) {
 	c.isEnabled = false
 	c.run()
 	c.expectQueue("")
-	if want := Deployment(c.v).Spec.Template; !equality.Semantic.DeepEqual(want, c.d.Spec.Template) || c.v.Status.PodDefaults.TemplateHash != "" {
-		t.Errorf("the label has changed the template or the status: %+v, %+v", c.d.Spec.Template, c.v.Status.PodDefaults)
+	if want := Deployment(c.v).Spec.Template; !equality.Semantic.DeepEqual(want, c.d.Spec.Template) {
+		t.Errorf("the label has changed the template: %+v", c.d.Spec.Template)
 	}
 }
 

@@ -13,7 +13,7 @@ func stalled() *Snapshot {
 	s := new(readySnapshot())
 	s.VLLMService.Spec.Replicas = new(int32(3))
 	s.VLLMService.Spec.Strategy = &appsv1.DeploymentStrategy{RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: new(intstr.FromInt32(0))}}
-	s.Deployment = Deployment(s.VLLMService)
+	s.Deployment = recordedDeployment(s.VLLMService)
 	s.Deployment.Status = appsv1.DeploymentStatus{Replicas: 4, UpdatedReplicas: 2, AvailableReplicas: 2, UnavailableReplicas: 2}
 	return s
 }

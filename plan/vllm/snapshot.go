@@ -1,14 +1,13 @@
 // Package vllm plans the objects of a VLLMService and computes its status. The objects are a Deployment, a Service, an
 // HTTPRoute if there is a gatewayRef, and a ServiceMonitor if monitoring is enabled.
 //
-// Observed and desired objects are compared field by field, without a hash or an annotation. The constructors set every
-// field that the API server would default, so an unchanged object compares equal and causes no write, and a change by
-// another client is reverted. Some fields belong to other clients and are kept: annotations on the Pod template
-// (kubectl rollout restart), additional labels and annotations on the objects, and the Deployment's spec.paused, except
-// for the short pause in resize.go.
+// Observed and desired objects are compared field by field. The constructors set every field that the API server would
+// default, so an unchanged object compares equal and causes no write, and a change by another client is reverted. Some
+// fields belong to other clients and are kept: annotations on the Pod template (kubectl rollout restart), additional
+// labels and annotations on the objects, and the Deployment's spec.paused, except for the short pause in resize.go.
 //
-// Changing the Pod template in this package would restart every model in every cluster at the next upgrade. The golden
-// files reveal such a change. A new default therefore needs a new defaultsVersion.
+// The desired Pod template is recorded on the Deployment (template.go). A change to the generated template therefore
+// reaches a model only with the next edit that replaces its Pods.
 package vllm
 
 import (
@@ -62,14 +61,18 @@ type Snapshot struct {
 
 	// Kueue holds the observed Kueue state that concerns the model. Since: Gangway 0.8.0.
 	Kueue kueue.ForDeployment
-	// RunningTemplates holds the templates of the ReplicaSets that have Pods. It is empty unless a rollout is in
-	// progress. Since: Gangway 0.9.0.
-	RunningTemplates []corev1.PodTemplateSpec
+	// RunningReplicaSets holds the Deployment's ReplicaSets that have Pods, in descending order of Ready Pods. It is
+	// empty unless a rollout is in progress.
+	RunningReplicaSets []appsv1.ReplicaSet
 
 	// submitted is the stored Deployment, if withoutQueue has replaced Deployment with a copy without Kueue's metadata.
 	// admission is the Pods' state in Kueue, set by withAdmission.
 	submitted *appsv1.Deployment
 	admission admission
+	// deployed is the Deployment's record, set by withRecord. It is nil if the template's source is unknown.
+	deployed *record
+	// template is set by withTemplate.
+	template wantedTemplate
 	// download is the plan for the weights download, set by withWeights.
 	download weights.Output
 	// The swap field is the new status.turn (the model swapping state). The withheld field is the number of replicas

@@ -76,7 +76,7 @@ func restartedAt(s Snapshot) string {
 	if isInSpec || !s.ownsDeployment() || !modelinfo.UsesSwapping(s.Route.ScaleToZero) {
 		return ""
 	}
-	return podAnnotations(s.Deployment, s.VLLMService)[podmeta.AnnotationRestartedAt]
+	return podAnnotations(s.Deployment, s.VLLMService.Spec.PodAnnotations)[podmeta.AnnotationRestartedAt]
 }
 
 // findRejection returns the message with which the API server rejects the Deployment or its Pods, or "" if it rejects
@@ -90,7 +90,7 @@ func findRejection(s Snapshot, faults []action.Fault) string {
 	}
 	// If this plan scales the Deployment up from zero or edits it, ignore the Deployment's status, which still shows
 	// the rejection of earlier Pods.
-	if _, changed := deploymentUpdate(s); changed && !isOverwritten(faults, "Deployment") {
+	if needsUpdate(s, faults) {
 		return ""
 	}
 	for _, c := range s.Deployment.Status.Conditions {

@@ -28,8 +28,6 @@ const (
 // itself, because a Deployment deletes Pods without asking Gangway, and the kubelet does not cut a running hook short
 // when the grace period is lowered.
 //
-// The script is part of the Pod template, so any change to it needs a new defaultsVersion.
-//
 //go:embed drain_hook.py
 var drainHook string
 
@@ -44,13 +42,12 @@ type termination struct {
 	inExtraArgs bool
 }
 
-func newTermination(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) termination {
+func newTermination(s *v1alpha1.VLLMServiceSpec, waitsForRequests bool) termination {
 	arg, inExtraArgs := vllmspec.ShutdownArgument(s)
 	t := termination{sleepSeconds: endpointSeconds, inExtraArgs: inExtraArgs}
 	switch {
 	case s.ShutdownTimeoutSeconds != nil:
 		t.shutdownSeconds = int64(*s.ShutdownTimeoutSeconds)
-	case version < defaultsDrain:
 	case inExtraArgs:
 		t.shutdownSeconds = engine.ShutdownSeconds
 		if seconds, valid := arg.Seconds(); valid {
@@ -66,7 +63,7 @@ func newTermination(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) termin
 	if ref := s.GatewayRef; ref != nil && ref.DrainSeconds != nil {
 		t.sleepSeconds = int64(*ref.DrainSeconds)
 	}
-	if version.waitsForOpenRequests() && t.sleepSeconds > 0 {
+	if waitsForRequests && t.sleepSeconds > 0 {
 		t.maxDrainSeconds = defaultMaxDrainSeconds
 	}
 	if ref := s.GatewayRef; ref != nil && ref.MaxDrainSeconds != nil {

@@ -12,7 +12,7 @@ const volumeModel = "model"
 
 // addVolumes adds Gangway's volumes, mounts and environment variables after the user's, so that the user's entries keep
 // their indexes in the API server's error messages.
-func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
+func addVolumes(s *v1alpha1.VLLMServiceSpec) {
 	pod := &corev1.PodSpec{Volumes: s.Volumes, SecurityContext: s.PodSecurityContext}
 	c := &corev1.Container{Image: s.Image, Env: s.Env, VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext}
 	if storage := s.Storage; storage.PVCName != "" {
@@ -22,13 +22,10 @@ func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
 			Name: volumeModel, MountPath: storage.MountPath, SubPath: storage.SubPath, ReadOnly: readOnly,
 		})
 	}
-	getsDefaultShm := version >= defaultsStart && !engine.HasSharedMemory(s.HostIPC, c.VolumeMounts)
-	if s.ShmSize != nil || getsDefaultShm {
+	if s.ShmSize != nil || !engine.HasSharedMemory(s.HostIPC, c.VolumeMounts) {
 		engine.MountEmptyDir(pod, c, engine.SharedMemoryVolume, engine.SharedMemoryPath, engine.SharedMemory(s.ShmSize))
 	}
-	if version >= defaultsStart {
-		engine.Directories{Engine: engine.VLLM, Pod: pod, Container: c, Model: s.ModelPath, KeepsDownloads: true}.Add()
-	}
+	engine.Directories{Engine: engine.VLLM, Pod: pod, Container: c, Model: s.ModelPath, KeepsDownloads: true}.Add()
 	s.Volumes, s.Env, s.VolumeMounts = pod.Volumes, c.Env, c.VolumeMounts
 }
 

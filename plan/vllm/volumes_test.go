@@ -26,7 +26,7 @@ func TestReadOnlyPodGetsAHomeUnlessThatHidesItsModel(t *testing.T) {
 		for _, name := range tc.env {
 			s.Env = append(s.Env, corev1.EnvVar{Name: name, Value: "1"})
 		}
-		addVolumes(s, latestDefaults)
+		addVolumes(s)
 		hasHome := slices.ContainsFunc(s.Env, func(v corev1.EnvVar) bool { return v.Name == "HOME" })
 		mountsCache := slices.ContainsFunc(s.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == "/var/cache/vllm" })
 		if hasHome != tc.want || mountsCache != tc.want {

@@ -18,6 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/compilecache"
+	"github.com/gangway-serving/gangway/plan/internal/loranames"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
 
@@ -25,8 +27,19 @@ import (
 // lost. Its format is SOURCE-HASH/COMMIT.
 const annotationWeights = "gangway.dev/weights"
 
-// withWeights plans the weights download. Once the download is complete, it changes the snapshot's spec to mount the
-// weights and use their directory as modelPath, so that all later decisions see that spec.
+// withWeightsDefaults completes spec.weights in the snapshot's copy of the VLLMService.
+func withWeightsDefaults(s Snapshot) Snapshot {
+	if s.VLLMService.Spec.Weights == nil {
+		return s
+	}
+	s.VLLMService = s.VLLMService.DeepCopy()
+	spec := s.VLLMService.Spec.Weights
+	spec.Model = cmp.Or(spec.Model, s.VLLMService.Spec.ModelPath)
+	spec.Additional = weights.Source(spec).Additional // Normalize the list, because a change in its order must not change the Pods.
+	return s
+}
+
+// withWeights plans the weights download.
 func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	v, owner := s.VLLMService, s.Route.Owner
 	in := weights.Input{
@@ -34,35 +47,22 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 		Records: v.Status.Weights, Conditions: v.Status.Conditions, FailedWrites: faults, Now: now,
 	}
 	if v.Spec.Weights != nil {
-		s.VLLMService = v.DeepCopy()
-		in.Spec = s.VLLMService.Spec.Weights
-		in.Spec.Model = cmp.Or(in.Spec.Model, v.Spec.ModelPath)
-		in.Spec.Additional = weights.Source(in.Spec).Additional // Normalize the list, because a change in its order must not change the Pods.
-		in.Pod = &corev1.PodTemplateSpec{Spec: podSpec(v, latestDefaults)}
+		in.Spec = v.Spec.Weights
+		in.Pod = &corev1.PodTemplateSpec{Spec: podSpec(v, false)}
 		in.Pod.Labels, in.Pod.Annotations = v.Spec.Labels, v.Spec.PodAnnotations
 		in.KnownCommit, in.Pods = deployedCommit(s), s.Pods
 	}
 	if in.KnownCommit != "" {
 		in.KnownBytes, in.KnownChoice = weights.RecordedBytes(s.Deployment), weightsmount.RecordedChoice(s.Deployment)
-		in.IsKnownForPod = in.KnownChoice == weightsmount.Choice{} && hasTemplateFromEarlyRelease(s, in.KnownCommit)
+		// Unchanged Pods keep their files, even if this release would choose another format for the same flags.
+		in.IsKnownForPod = s.deployed.keptFor(sourceWithWeights(v, in.KnownCommit, in.KnownChoice)) != nil
 	}
 	s.download = weights.Decide(in)
-	if s.download.Commit != "" {
-		mountWeights(s.VLLMService, &s.download)
-	}
 	if s.awaitsWeights() && s.ownsDeployment() {
 		s.Route.AwaitsWeights = true
 		s.Route.Backend.Port = cmp.Or(portOfPod(&s.Deployment.Spec.Template.Spec), s.Route.Backend.Port)
 	}
 	return s
-}
-
-// hasTemplateFromEarlyRelease reports whether the Deployment has a template from Gangway 0.4.0 (before defaultsEngine)
-// that the user has not changed since.
-func hasTemplateFromEarlyRelease(s Snapshot, commit string) bool {
-	s.VLLMService = s.VLLMService.DeepCopy()
-	mountWeights(s.VLLMService, &weights.Output{Commit: commit})
-	return defaultsFor(s) < defaultsEngine
 }
 
 // awaitsWeights reports whether Pods cannot be created from the current spec yet, because its weights are not
@@ -77,9 +77,9 @@ func (s Snapshot) awaitsWeights() bool {
 	return s.download.Commit == "" || risksServers
 }
 
-func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
-	s := &v.Spec
-	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit, Format: decided.Choice.Found, Additional: decided.Choice.Additional}
+// mountWeights changes a spec to mount the weights and to use their directory as modelPath.
+func mountWeights(s *v1alpha1.VLLMServiceSpec, f *files, bytes int64) {
+	mounted := weightsmount.Files{Spec: s.Weights, Namespace: f.Namespace, Commit: f.Commit, Format: f.Format, Additional: f.Additional}
 	// spec.storage may name the same PersistentVolumeClaim, so the code that mounts the weights must see its volume.
 	// addVolumes adds that volume to the spec later.
 	storage := storageVolumes(s)
@@ -90,13 +90,25 @@ func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 			VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext,
 		}},
 	}
-	initcontainer.AddWeights(&pod, files, s.Image)
+	initcontainer.AddWeights(&pod, mounted, s.Image)
 	if s.Weights.ClaimName == "" && s.Weights.HostPath == "" {
-		initcontainer.RequestDiskSpace(&pod, decided.Bytes)
+		initcontainer.RequestDiskSpace(&pod, bytes)
 	}
 	s.Volumes, s.InitContainers = pod.Volumes[len(storage):], pod.InitContainers
 	s.Env, s.VolumeMounts = pod.Containers[0].Env, pod.Containers[0].VolumeMounts
-	s.ModelPath = files.ModelPath()
+	s.ModelPath = mounted.ModelPath()
+}
+
+// addWeightsHelpers gives an otherwise finished Pod access to the Hugging Face Hub, compile caches, and support for
+// LoRA adapters that name the model by its Hub name.
+func addWeightsHelpers(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec) {
+	scripts := initcontainer.Scripts{DownloadImage: spec.Image}
+	initcontainer.AddHubAccess(initcontainer.Of(pod), pod, spec.SecretName)
+	compilecache.SeparateNodes(pod, spec.Model, scripts)
+	loranames.AcceptBoth(pod, spec.Model, scripts)
+	loranames.KeepHubName(pod, spec.Model)
+	weightsmount.AvoidSubPaths(pod)
+	compilecache.Extend(pod, spec.Model)
 }
 
 // deployedCommit returns the commit of the weights that the Deployment uses, if they are the weights that the spec asks
@@ -105,9 +117,14 @@ func deployedCommit(s Snapshot) string {
 	if !s.ownsDeployment() {
 		return ""
 	}
-	source, commit, _ := strings.Cut(s.Deployment.Annotations[annotationWeights], "/")
-	spec := s.VLLMService.Spec.Weights
-	if source != weights.SourceHash(spec) || !download.IsCommit(commit) || !weightsmount.RecordedChoice(s.Deployment).Additional.Cover(spec) {
+	return recordedCommit(s.Deployment, s.VLLMService.Spec.Weights)
+}
+
+// recordedCommit returns the commit in the annotations of a Deployment or a ReplicaSet if it belongs to spec, and ""
+// otherwise. spec can be nil.
+func recordedCommit(o metav1.Object, spec *workloadv1alpha1.WeightsSpec) string {
+	hash, commit, _ := strings.Cut(o.GetAnnotations()[annotationWeights], "/")
+	if spec == nil || hash != weights.SourceHash(spec) || !download.IsCommit(commit) || !weightsmount.RecordedChoice(o).Additional.Cover(spec) {
 		return ""
 	}
 	return commit

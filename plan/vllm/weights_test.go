@@ -13,8 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
-	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -24,8 +25,8 @@ func downloadedSnapshot() Snapshot {
 	s.VLLMService.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/old", ClaimName: "models"}
 	s.VLLMService.Status.Weights = []workloadv1alpha1.WeightsStatus{{Model: "org/old", Revision: "main", ClaimName: "models", Commit: strings.Repeat("a", 40)}}
 	s.Weights.Claim = s.PVC
-	s.Weights.Job = withWeights(s, nil, now).download.Actions[0].Object.(*batchv1.Job)
-	s.Deployment, _ = deploymentUpdate(withWeights(s, nil, now))
+	s.Weights.Job = decide(s, nil, now).download.Actions[0].Object.(*batchv1.Job)
+	s.Deployment, _ = deploymentUpdate(decide(s, nil, now))
 	return s
 }
 
@@ -94,7 +95,7 @@ func TestARestoredDeploymentKeepsItsAdditionalCommits(t *testing.T) {
 	}
 	v.Spec.Weights.Additional = []workloadv1alpha1.AdditionalWeights{{Model: "org/draft"}, {Model: "org/adapter", Revision: "v1"}}
 	v.Status.Weights[0].Additional = want
-	s.Deployment, _ = deploymentUpdate(withWeights(s, nil, now))
+	s.Deployment, _ = deploymentUpdate(decide(s, nil, now))
 
 	v.Status.Weights, s.Weights.Job = nil, nil
 	slices.Reverse(v.Spec.Weights.Additional)
@@ -118,12 +119,11 @@ func TestMistralsFilesComeWithTheNextChangeOfPods(t *testing.T) {
 	s := downloadedSnapshot()
 	v := s.VLLMService
 	v.Spec.ExtraArgs = []string{"--load-format=mistral"}
-	released := v.DeepCopy()
-	mountWeights(released, &weights.Output{Commit: v.Status.Weights[0].Commit})
-	s.Deployment.Spec.Template.Spec = podSpec(released, defaultsExitLog)
-	delete(s.Deployment.Annotations, "gangway.dev/weights-format")
-	s.Deployment.Annotations[annotationDefaults] = itoa(int32(defaultsExitLog))
-	v.Status.PodDefaults.Version = int32(defaultsExitLog)
+	// An earlier release has chosen the usual files for these flags.
+	src := sourceWithWeights(v, v.Status.Weights[0].Commit, weightsmount.Choice{})
+	earlier := &record{Source: src, Template: src.template(0)}
+	setDeployment(s.Deployment, v, earlier)
+	earlier.writeTo(&s.Deployment.ObjectMeta)
 
 	p := Compute(s, now)
 	if got := writes(p); got != nil {
@@ -155,7 +155,7 @@ func inPodSnapshot() Snapshot {
 	s := readySnapshot()
 	s.VLLMService.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model"}
 	s.VLLMService.Status.Weights = []workloadv1alpha1.WeightsStatus{{Model: "org/model", Revision: "main", Commit: strings.Repeat("a", 40), Bytes: 16 << 30}}
-	s.Deployment, _ = deploymentUpdate(withWeights(s, nil, now))
+	s.Deployment, _ = deploymentUpdate(decide(s, nil, now))
 	return s
 }
 
@@ -170,9 +170,27 @@ func TestPodsThatDownloadGetRoomAndTime(t *testing.T) {
 
 func TestNeitherAnotherScriptNorALostStatusRestartsPodsThatDownload(t *testing.T) {
 	s := inPodSnapshot()
-	initcontainer.Of(&s.Deployment.Spec.Template.Spec).Command[2] = "the script of an earlier release"
+	makeEarlier(s.Deployment, func(pod *corev1.PodSpec) { initcontainer.Of(pod).Command[2] = "the script of an earlier release" })
 	s.VLLMService.Status.Weights = nil
 	if got := writes(Compute(s, now)); got != nil {
 		t.Errorf("got the writes %v", got)
+	}
+}
+
+// With adapters in a directory, the Pod mounts the model's own folder a second time, beside the compile cache.
+func TestWeightsOnAHostPathHaveCachesAndNoSubPaths(t *testing.T) {
+	v := readySnapshot().VLLMService
+	v.Spec.Image, v.Spec.Env = "vllm/vllm-openai:v0.36.0", []corev1.EnvVar{{Name: engine.VLLMAdapterFolder, Value: "/adapters"}}
+	v.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", HostPath: "/var/lib/models"}
+	src := sourceWithWeights(v, strings.Repeat("a", 40), weightsmount.Choice{})
+	c := src.template(0).Spec.Containers[0]
+	mountsFolder := func(m corev1.VolumeMount) bool { return strings.HasSuffix(m.MountPath, v.Spec.Weights.Model) }
+	if !slices.ContainsFunc(c.VolumeMounts, mountsFolder) || slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.SubPath != "" }) {
+		t.Errorf("got the mounts %v, want the model's folder and no subPath", c.VolumeMounts)
+	}
+	for _, name := range []string{"PYTHONPYCACHEPREFIX", "FLASHINFER_WORKSPACE_BASE"} {
+		if !slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == name }) {
+			t.Errorf("%s is not set", name)
+		}
 	}
 }

@@ -51,7 +51,9 @@ func (s Snapshot) lastSwapStatus() workloadv1alpha1.TurnStatus {
 	return ptr.Deref(s.VLLMService.Status.Turn, workloadv1alpha1.TurnStatus{})
 }
 
-func isStatusStale(d *appsv1.Deployment) bool { return d.Status.ObservedGeneration < d.Generation }
+func isStatusStale(d *appsv1.Deployment) bool {
+	return d.Status.ObservedGeneration < d.Generation && !isMigratedAt(d, d.Generation)
+}
 
 // isRollingOut reports whether the Deployment, which must exist, has Pods from an earlier template or gets a new
 // template in this plan.

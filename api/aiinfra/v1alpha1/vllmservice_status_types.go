@@ -110,8 +110,8 @@ type VLLMServiceStatus struct {
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// PodDefaults records which version of Gangway's defaults the Pod template uses. Newer defaults take effect the
-	// next time that a change to the spec replaces the Pods.
+	// PodDefaults identifies a Pod template from before Gangway 0.10.0. It is removed once the template is recorded in
+	// the Deployment's annotations.
 	// Since: Gangway 0.2.0.
 	// +optional
 	PodDefaults PodDefaultsStatus `json:"podDefaults,omitzero"`
@@ -124,9 +124,7 @@ type PodDefaultsStatus struct {
 	// +optional
 	Version int32 `json:"version,omitempty"`
 
-	// Pending Pod defaults take effect when the Pod template's hash no longer matches TemplateHash.
-
-	// TemplateHash is the hash of the Pod template. This field is set only while newer defaults are pending, or Kueue is in use.
+	// TemplateHash is the hash of the Pod template.
 	// Since: Gangway 0.2.0.
 	// +optional
 	TemplateHash string `json:"templateHash,omitempty"`

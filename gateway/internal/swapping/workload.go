@@ -13,7 +13,6 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
@@ -57,7 +56,7 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod, class
 	required, _ := m.unscheduled(slices.DeleteFunc(m.newGroups("0", false), isOptional), nil)
 	w := newWorkload(slices.Concat(required...), ms.Status.Conditions, classes)
 	w.Replicas, w.Serves = replicasAfterScaleUp(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
-	w.Template = swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
+	w.Template = swapstate.HashOfTemplate(revision.PodSettings(ms))
 	w.Standby = standbyPods(ms, pods)
 	w.MayMove = slices.ContainsFunc(ms.Status.FailedStarts, func(r workloadv1alpha1.FailedStartsStatus) bool { return modelinfo.MayMoveSoon(&r) })
 
@@ -124,9 +123,7 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 // templateHash returns a hash that changes when a VLLMService's Pods are edited or restarted. It is stored with
 // backoffs, so an upgrade of Gangway must not change it.
 func templateHash(v *aiinfrav1alpha1.VLLMService) string {
-	template := vllm.StableTemplate(v)
-	template.Namespace = v.Namespace
-	hashed := []any{template, v.Spec.Weights}
+	hashed := []any{vllm.PodSettings(&v.Spec)}
 	if v.Status.RestartedAt != "" {
 		hashed = append(hashed, v.Status.RestartedAt)
 	}

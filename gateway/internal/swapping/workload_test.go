@@ -206,7 +206,7 @@ func TestTemplateChangesWithEditsAndNotWithScaling(t *testing.T) {
 	}
 }
 
-// The hashes come from release 0.7.0. If they change, an upgrade looks like an edit and ends the backoff of a failed model.
+// If these hashes change, an upgrade looks like an edit and ends the backoff of a failed model.
 func TestTemplateSurvivesAnUpgrade(t *testing.T) {
 	const weights = `spec: {weights: {model: Qwen/Qwen3-8B, hostPath: /var/lib/models}}`
 	for plugin, want := range map[string]string{"vllm": "680b5f08e2", "sglang": "17e71f6e84"} {

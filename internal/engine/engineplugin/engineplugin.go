@@ -26,9 +26,6 @@ type Source struct {
 	// WeightsModel is the value of spec.weights.model.
 	WeightsModel string       `json:"weightsModel,omitempty"`
 	Route        engine.Route `json:"route,omitzero"`
-
-	// isStable is true if the defaults that were added after Gangway 0.7.0 are to be omitted; see ExpandStable.
-	isStable bool
 }
 
 // SourceOf extracts the plugins' input from ms. It returns nil if ms has no valid vllm or sglang plugin. The result
@@ -54,21 +51,10 @@ func SourceOf(ms *workloadv1alpha1.ModelServing) *Source {
 // Expand returns ms with its Pod templates completed by the vllm and sglang plugins, and with those plugins removed
 // from the spec. The result must not be modified, because it shares memory with ms.
 func Expand(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
-	return expand(ms, false)
-}
-
-// ExpandStable is like Expand, but its result depends only on the spec, and not on the Gangway release. Use it for
-// hashes that are stored outside a revision. To keep the result stable, every new default must check isStable.
-func ExpandStable(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
-	return expand(ms, true)
-}
-
-func expand(ms *workloadv1alpha1.ModelServing, isStable bool) *workloadv1alpha1.ModelServing {
 	source := SourceOf(ms)
 	if source == nil {
 		return ms
 	}
-	source.isStable = isStable
 	expanded := *WithoutPlugins(ms)
 	expanded.Spec.Template.Roles = make([]workloadv1alpha1.Role, len(ms.Spec.Template.Roles))
 	for i, role := range ms.Spec.Template.Roles {

@@ -50,7 +50,7 @@ func (s *Server) addProbes(c *corev1.Container, port int32) {
 	startup := readiness.DeepCopy()
 	// The startup probe inherits the user's readiness check below, and an exec probe can be too expensive to run every
 	// second.
-	if isCheap := c.ReadinessProbe == nil || c.ReadinessProbe.Exec == nil; isCheap && !s.source.isStable {
+	if c.ReadinessProbe == nil || c.ReadinessProbe.Exec == nil {
 		startup.PeriodSeconds = engine.StartupPeriodSeconds
 	}
 	startup.FailureThreshold = engine.StartupFailures(startup.PeriodSeconds)

@@ -1,5 +1,4 @@
-// Package weightsmount adds the volumes, mounts and environment variables for spec.weights to Pods. Pods outlive an
-// upgrade of Gangway, so what it adds must not change between releases.
+// Package weightsmount adds the volumes, mounts and environment variables for spec.weights to Pods.
 package weightsmount
 
 // EnvModelPath is the environment variable that holds the directory of the weights.

@@ -2,7 +2,6 @@ package download
 
 import (
 	_ "embed" // For the script.
-	"slices"
 	"strings"
 )
 
@@ -23,6 +22,3 @@ s=zlib.decompress(base64.b85decode('` + modules + `'.translate({46:36,44:38,58:6
 exec(compile(s,'download','exec'))
 main(s)`
 }
-
-// HasCurrentScript reports whether a container's command contains this release's version of the download script.
-func HasCurrentScript(command []string) bool { return slices.Contains(command, script()) }

@@ -17,8 +17,6 @@ import (
 // In offline mode, an engine looks up a repository in the Hugging Face client's cache, which maps the repository's name
 // to a commit. Models and revisions that share a volume can need different commits, so each Pod has its own cache, with
 // symbolic links to the volume.
-//
-// Pods outlive a Gangway upgrade, so nothing that this file adds to them may change. A golden file enforces this.
 
 //go:embed link.py
 var linkScript string

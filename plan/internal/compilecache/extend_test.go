@@ -36,7 +36,6 @@ func extendedPod(c corev1.Container, spec workloadv1alpha1.WeightsSpec) *corev1.
 	return pod
 }
 
-// After a release, a change to this golden file would restart VLLMServices during an upgrade.
 func TestWhatExtendGivesAPod(t *testing.T) {
 	data, err := yaml.Marshal(extendedPod(corev1.Container{}, onNode))
 	must(t, err)

@@ -35,7 +35,6 @@ func wantRevisions(t *testing.T, o weightsjob.Observed, revisions ...string) {
 	want(t, revisions, got)
 }
 
-// A change of this golden file would restart the Pods of VLLMServices at an upgrade.
 func TestWhatPodsGetWithAdditionalWeights(t *testing.T) {
 	m := withDraft(t)
 	pod := corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm/vllm-openai"}}}

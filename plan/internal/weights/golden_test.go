@@ -34,7 +34,6 @@ func wantGolden(t *testing.T, file string, value any) {
 	gangwaytesting.Golden(t, file, data)
 }
 
-// A change of this golden file would restart models at an upgrade.
 func TestWhatPodsGet(t *testing.T) {
 	m := newModel(t)
 	weightsmount.Mount(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Commit: first})

@@ -30,7 +30,6 @@ func withoutClaim(t *testing.T, hostPath string) *model {
 	return m
 }
 
-// A change of these golden files would restart the Pods of VLLMServices at an upgrade.
 func TestWhatPodsGetWithoutAClaim(t *testing.T) {
 	for name, hostPath := range map[string]string{"in-pod": "", "on-node": "/mnt/models/"} {
 		m := withoutClaim(t, hostPath)

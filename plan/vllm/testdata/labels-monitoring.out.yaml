@@ -3,7 +3,6 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    gangway.dev/pod-defaults: "9"
     gangway.dev/user-labels: team
   labels:
     app.kubernetes.io/managed-by: gangway

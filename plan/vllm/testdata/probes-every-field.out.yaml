@@ -2,8 +2,6 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations:
-    gangway.dev/pod-defaults: "9"
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen

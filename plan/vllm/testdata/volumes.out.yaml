@@ -4,7 +4,6 @@ kind: Deployment
 metadata:
   annotations:
     gangway.dev/pod-annotations: team
-    gangway.dev/pod-defaults: "9"
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen

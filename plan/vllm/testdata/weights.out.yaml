@@ -3,7 +3,6 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    gangway.dev/pod-defaults: "9"
     gangway.dev/weights: 495601f678817726/b968826d9c46dd6066d109eabc6255188de91218
     gangway.dev/weights-format: Auto/
   labels:

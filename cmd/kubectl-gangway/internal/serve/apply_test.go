@@ -16,7 +16,6 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/weights/download"
@@ -138,7 +137,7 @@ func TestAModelThatHasFailedAndGivenWayIsNotReady(t *testing.T) {
 
 	route, parent := &gatewayv1.HTTPRoute{}, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController}
 	w.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(w.model()), route))
-	failure := swapstate.Failure{Cause: "the engine exits", Template: swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(w.model())).RoleHashes)}
+	failure := swapstate.Failure{Cause: "the engine exits", Template: swapstate.HashOfTemplate(revision.PodSettings(w.model()))}
 	meta.SetStatusCondition(&parent.Conditions, *swapstate.State{Phase: swapstate.Yielded, Failure: failure}.Condition())
 	route.Status.Parents = append(route.Status.Parents, parent)
 	w.must(server.Client.Status().Update(t.Context(), route))

@@ -19,7 +19,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
@@ -83,7 +82,7 @@ func (r *runner) failedStartup(ctx context.Context, ms *workloadv1alpha1.ModelSe
 		return step{} // A user who may not read HTTPRoutes sees the failure in the Ready condition's message.
 	}
 	failure := swapstate.Of(route).Failure
-	template := swapstate.HashOfTemplate(revision.TemplateOf(engineplugin.ExpandStable(ms)).RoleHashes)
+	template := swapstate.HashOfTemplate(revision.PodSettings(ms))
 	if failure.Template != template { // The failure belongs to an earlier template. The route reflects an edit only after a short delay.
 		return step{}
 	}

@@ -5754,14 +5754,13 @@ spec:
                   `Running`, or `Failed`.
                 type: string
               podDefaults:
-                description: 'PodDefaults records which version of Gangway''s defaults
-                  the Pod template uses. Newer defaults take effect the next time
-                  that a change to the spec replaces the Pods. Since: Gangway 0.2.0.'
+                description: 'PodDefaults identifies a Pod template from before Gangway
+                  0.10.0. It is removed once the template is recorded in the Deployment''s
+                  annotations. Since: Gangway 0.2.0.'
                 properties:
                   templateHash:
-                    description: 'TemplateHash is the hash of the Pod template. This
-                      field is set only while newer defaults are pending, or Kueue
-                      is in use. Since: Gangway 0.2.0.'
+                    description: 'TemplateHash is the hash of the Pod template. Since:
+                      Gangway 0.2.0.'
                     type: string
                   version:
                     description: 'Version identifies the set of Pod defaults. Gangway
