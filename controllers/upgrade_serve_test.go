@@ -11,8 +11,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 )
 
-// The models are those of TestRecordModelsOfServe in e2e. The new manager must change no object, and a lost Pod must return as
-// the release made it.
+// The models are those of TestRecordModelsOfServe in e2e. The new manager must change no object, and a lost Pod must return with
+// the same engine and weights.
 func TestUpgradeKeepsModelsOfServe(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-of-serve.yaml", func(t *testing.T, recorded []byte) {

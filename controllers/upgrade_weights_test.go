@@ -17,12 +17,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
-	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
+	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // The models are those of TestRecordWeightsAndPlugins in e2e. The new manager must start no download and replace no Pod.
-// A lost Pod must return as the release made it, whatever the plugins add today, and a running download must count.
+// A lost Pod must return with the same engine and weights, whatever the plugins add today, and a running download must count.
 func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
 	t.Parallel()
 	gangwaytesting.ForEachRelease(t, "models-with-weights.yaml", func(t *testing.T, recorded []byte) {
@@ -69,10 +69,12 @@ func (env *testEnv) expectSamePodsAfterLoss(ms *workloadv1alpha1.ModelServing) {
 	})
 }
 
-// whatRuns leaves out the token of the service account, which only a whole cluster mounts, and the script of a download.
+// whatRuns leaves out the token of the service account, which only a whole cluster mounts, and the details of the
+// weights that a new Pod gets from the present release.
 func whatRuns(pod *corev1.Pod) []any {
 	isToken := func(name string) bool { return strings.HasPrefix(name, "kube-api-access-") }
-	spec := initcontainer.WithoutScript(*pod.Spec.DeepCopy())
+	spec := pod.Spec.DeepCopy()
+	children.RemoveWeightsDetails(spec)
 	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v corev1.Volume) bool { return isToken(v.Name) })
 	containers := slices.Concat(spec.InitContainers, spec.Containers)
 	for i := range containers {

@@ -102,7 +102,7 @@ func TestRolloutWaitsWhileTheVolumeOfItsWeightsIsGone(t *testing.T) {
 	}
 }
 
-func TestOnlyPodsOfARevisionOfGangway05NeedAShell(t *testing.T) {
+func TestCachesAreCopiedOnlyInAnImageWithPython(t *testing.T) {
 	f := newReadyFixture(t, oneRole(1))
 	f.setImage(0, "example/vllm:1")
 	f.setWeights("x")
@@ -119,70 +119,37 @@ func TestOnlyPodsOfARevisionOfGangway05NeedAShell(t *testing.T) {
 	}
 	expectPrograms("the first download", "python3")
 
-	for _, r := range f.Revisions {
-		delete(r.Annotations, "gangway.dev/weights-without-shell")
-	}
-	f.removePods("ms-0-a-0-0")
-	expectPrograms("the loss of a Pod of that release", "sh")
-	f.setImage(0, "example/vllm:2")
-	expectPrograms("its next rollout", "python3")
-
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Weights.Image = "example/python" })
 	f.setImage(0, "example/vllm:without-python")
 	expectPrograms("a rollout with another image for the download")
 }
 
-func TestOnlyNewRevisionsMountTheCompileCacheWithoutASubPath(t *testing.T) {
+func TestCompileCacheIsMountedWithoutASubPath(t *testing.T) {
 	f := newReadyFixture(t, oneRole(1))
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
 		ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model", HostPath: "/var/lib/models"}
 	})
-	folder := "/var/lib/models/" + f.ModelServing.Namespace
-	expectCache := func(after, hostPath, subPath string) {
-		t.Helper()
-		f.settle()
-		pod := f.pod("ms-0-a-0-0").Spec
-		mounts := pod.Containers[0].VolumeMounts
-		mount := mounts[slices.IndexFunc(mounts, func(m corev1.VolumeMount) bool { return m.MountPath == "/gangway/caches" })]
-		volume := pod.Volumes[slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })]
-		if volume.HostPath.Path != hostPath || mount.SubPath != subPath {
-			t.Errorf("after %s, the cache is the subPath %q of %s, want %q of %s", after, mount.SubPath, volume.HostPath.Path, subPath, hostPath)
-		}
+	f.settle()
+	pod := f.pod("ms-0-a-0-0").Spec
+	mounts := pod.Containers[0].VolumeMounts
+	mount := mounts[slices.IndexFunc(mounts, func(m corev1.VolumeMount) bool { return m.MountPath == "/gangway/caches" })]
+	volume := pod.Volumes[slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })]
+	if want := "/var/lib/models/" + f.ModelServing.Namespace + "/caches"; volume.HostPath.Path != want || mount.SubPath != "" {
+		t.Errorf("the cache is the subPath %q of %s, want all of %s", mount.SubPath, volume.HostPath.Path, want)
 	}
-	expectCache("the first download", folder+"/caches", "")
-
-	for _, r := range f.Revisions {
-		delete(r.Annotations, "gangway.dev/weights-without-subpath")
-	}
-	f.removePods("ms-0-a-0-0")
-	expectCache("the loss of a Pod of an earlier release", folder, "caches")
-	f.setImage(0, "example/vllm:2")
-	expectCache("its next rollout", folder+"/caches", "")
 }
 
-func TestOnlyNewRevisionsCacheBytecodeAndFlashInferKernels(t *testing.T) {
+func TestPodsCacheBytecodeAndFlashInferKernels(t *testing.T) {
 	f := newReadyFixture(t, withDerivedWorker())
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
 		ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model", HostPath: "/var/lib/models"}
 	})
-	expectCaches := func(after string, want bool, pods ...string) {
-		t.Helper()
-		f.settle()
-		for _, pod := range pods {
-			for _, name := range []string{"PYTHONPYCACHEPREFIX", "FLASHINFER_WORKSPACE_BASE"} {
-				if got := slices.ContainsFunc(f.pod(pod).Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == name }); got != want {
-					t.Errorf("after %s, Pod %s sets %s: %t, want %t", after, pod, name, got, want)
-				}
+	f.settle()
+	for _, pod := range []string{"ms-0-a-0-0", "ms-0-a-0-1"} {
+		for _, name := range []string{"PYTHONPYCACHEPREFIX", "FLASHINFER_WORKSPACE_BASE"} {
+			if !slices.ContainsFunc(f.pod(pod).Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == name }) {
+				t.Errorf("Pod %s does not set %s", pod, name)
 			}
 		}
 	}
-	expectCaches("the first download", true, "ms-0-a-0-0", "ms-0-a-0-1")
-
-	for _, r := range f.Revisions {
-		delete(r.Annotations, "gangway.dev/weights-extended-caches")
-	}
-	f.set("replicas", "2")
-	expectCaches("scaling a revision of an earlier release", false, "ms-1-a-0-0", "ms-1-a-0-1")
-	f.setImage(0, "vllm/vllm-openai:v0.37.0")
-	expectCaches("its next rollout", true, "ms-1-a-0-0", "ms-1-a-0-1")
 }

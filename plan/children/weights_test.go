@@ -61,10 +61,10 @@ spec:
 	got := map[string]string{}
 	for _, role := range ms.Spec.Template.Roles {
 		for _, c := range children.Pod(ms, revision.TemplateOf(ms), "hash", children.PodID{Role: role.Name}).Spec.InitContainers {
-			got[role.Name] = c.Name + " in " + c.Image
+			got[role.Name] += c.Name + " in " + c.Image + ";"
 		}
 	}
-	want := map[string]string{"router": "gangway-links in python", "server": "gangway-links in vllm/vllm-openai:v1"}
+	want := map[string]string{"router": "gangway-links in python;", "server": "gangway-links in vllm/vllm-openai:v1;gangway-caches in vllm/vllm-openai:v1;"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

@@ -102,10 +102,9 @@ func mountWeights(s *v1alpha1.VLLMServiceSpec, f *files, bytes int64) {
 // addWeightsHelpers gives an otherwise finished Pod access to the Hugging Face Hub, compile caches, and support for
 // LoRA adapters that name the model by its Hub name.
 func addWeightsHelpers(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec) {
-	scripts := initcontainer.Scripts{DownloadImage: spec.Image}
 	initcontainer.AddHubAccess(initcontainer.Of(pod), pod, spec.SecretName)
-	compilecache.SeparateNodes(pod, spec.Model, scripts)
-	loranames.AcceptBoth(pod, spec.Model, scripts)
+	compilecache.SeparateNodes(pod, spec.Model, spec.Image)
+	loranames.AcceptBoth(pod, spec.Model, spec.Image)
 	loranames.KeepHubName(pod, spec.Model)
 	weightsmount.AvoidSubPaths(pod)
 	compilecache.Extend(pod, spec.Model)

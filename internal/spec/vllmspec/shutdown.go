@@ -15,8 +15,7 @@ type Argument struct {
 	Value string
 }
 
-// ShutdownArgument returns the last --shutdown-timeout in extraArgs, which is the one that vLLM uses. The Pod template
-// depends on the result, so this function must not be extended to recognize more forms.
+// ShutdownArgument returns the last --shutdown-timeout in extraArgs, which is the one that vLLM uses.
 func ShutdownArgument(s *v1alpha1.VLLMServiceSpec) (arg Argument, found bool) {
 	flag, found := ExtraArgs(s).Last(IsShutdownFlag)
 	for _, env := range s.Env {

@@ -14,9 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// Pods outlive an upgrade of Gangway, so what this file adds to them must not change between releases. A golden file
-// checks that.
-
 // ModelPath returns the directory in which containers find the weights.
 func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
 	return path.Join(ClaimPath, download.Path(spec.Model, commit, spec.Include))

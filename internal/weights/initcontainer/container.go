@@ -11,9 +11,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-// The container that this file builds must never change, because the Pods created by every Gangway release contain it.
-// AddHubAccess makes further additions to all Jobs, and to Pods created since Gangway 0.6.0.
-
 const tokenVariable = "HF_TOKEN"
 
 var (

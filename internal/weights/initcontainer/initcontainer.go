@@ -15,9 +15,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/download"
 )
 
-// The download container is part of a Deployment's Pod template, so a Gangway upgrade must not change anything in the
-// container except its command. A golden file enforces this.
-
 // These are the names of the init containers that Gangway adds to a Pod that uses weights.
 const (
 	// Container is the name of the init container that downloads the weights.
@@ -53,6 +50,16 @@ func useImageOfDownload(c *corev1.Container, pod *corev1.PodSpec, files weightsm
 	if image := cmp.Or(files.Spec.Image, engineImage, c.Image); image != c.Image {
 		c.Image, c.ImagePullPolicy = image, ""
 	}
+}
+
+// ScriptImage returns the image for an init container that runs a Python script before the server starts. If the user
+// has set weights.image, that is downloadImage, because the user's engine image may lack python3. An official engine
+// image has python3.
+func ScriptImage(server *corev1.Container, downloadImage string) string {
+	if downloadImage == "" || engine.IsOfficialImage(server.Image) {
+		return server.Image
+	}
+	return downloadImage
 }
 
 // ContainerBefore returns an init container, without a command, that has the image, security context, CPU and memory of
@@ -93,15 +100,4 @@ func Of(pod *corev1.PodSpec) *corev1.Container {
 		return nil
 	}
 	return &pod.InitContainers[i]
-}
-
-// WithoutScript returns the Pod spec without the download container's command, for comparisons that a Gangway upgrade
-// must not affect. No information is lost, because MODEL_PATH and LinksContainer also identify the files that the
-// command downloads.
-func WithoutScript(pod corev1.PodSpec) corev1.PodSpec {
-	if Of(&pod) != nil {
-		pod.InitContainers = slices.Clone(pod.InitContainers)
-		Of(&pod).Command = nil
-	}
-	return pod
 }

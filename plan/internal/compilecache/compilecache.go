@@ -5,8 +5,6 @@
 // Triton and DeepGEMM replace files that another process may have open. On a network file system, a process on another
 // node then gets "stale file handle" and crashes. Nodes therefore share their kernels by copying them before an engine
 // starts.
-//
-// Pods outlive a Gangway upgrade, so nothing that this package adds to a Pod may change. A golden file pins the output.
 package compilecache
 
 import (
@@ -38,8 +36,8 @@ except Exception:
 )
 
 // SeparateNodes moves the compile caches that package weightsmount has given a Pod into a directory for the Pod's node,
-// if the caches are on a PersistentVolumeClaim.
-func SeparateNodes(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts) {
+// if the caches are on a PersistentVolumeClaim. downloadImage is weights.image.
+func SeparateNodes(pod *corev1.PodSpec, model, downloadImage string) {
 	server := engine.Read(pod)
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
@@ -50,9 +48,9 @@ func SeparateNodes(pod *corev1.PodSpec, model string, scripts initcontainer.Scri
 		folder := weightsmount.CacheFolder(pod, c, model)
 		// An init container with another image may run as another user, and create directories that the engine cannot
 		// write to. In that case, nothing is copied and the node compiles its own kernels.
-		canCopy := c.Name == server.Container().Name && compiles(server) && scripts.ImageFor(c) == c.Image
+		canCopy := c.Name == server.Container().Name && compiles(server) && initcontainer.ScriptImage(c, downloadImage) == c.Image
 		if moveToNode(c, folder) && canCopy {
-			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder, scripts)})
+			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder)})
 		}
 	}
 }
@@ -79,21 +77,16 @@ func nodeVariable() corev1.EnvVar {
 }
 
 // compiles reports whether a server is vLLM or SGLang, or one of their workers. Any other image might not contain
-// Python. Workers are not recognized by their DRA claims, because that would change and restart the Pods of existing
-// models.
+// Python.
 func compiles(server *engine.Server) bool {
 	return slices.ContainsFunc([]*engine.Engine{engine.VLLM, engine.SGLang}, func(e *engine.Engine) bool {
 		return server.Engine == e || len(engine.Devices(server.Container())) > 0 && e.IsMentionedBy(server.Container())
 	})
 }
 
-func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string, scripts initcontainer.Scripts) corev1.Container {
+func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string) corev1.Container {
 	c := initcontainer.ContainerBefore(server, initcontainer.CachesContainer)
-	c.Command = []string{"python3", "-c", runAndSucceed}
-	if scripts.UseShell {
-		c.Command = []string{"sh", "-c", `python3 -c "$0" "$@" || true`}
-	}
-	c.Command = append(c.Command, seed, folder, "$("+envNode+")")
+	c.Command = []string{"python3", "-c", runAndSucceed, seed, folder, "$(" + envNode + ")"}
 	c.Env, c.VolumeMounts = []corev1.EnvVar{nodeVariable()}, []corev1.VolumeMount{caches}
 	return c
 }

@@ -13,14 +13,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
-	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 func podWith(image string, spec workloadv1alpha1.WeightsSpec) *corev1.PodSpec {
 	pod := &corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: image}}}
 	spec.Model = "org/m"
 	weightsmount.Mount(pod, weightsmount.Files{Spec: &spec})
-	SeparateNodes(pod, spec.Model, initcontainer.Scripts{DownloadImage: spec.Image})
+	SeparateNodes(pod, spec.Model, spec.Image)
 	return pod
 }
 
@@ -80,12 +79,6 @@ func TestANodeGetsWhatOthersHaveCompiled(t *testing.T) {
 	if errA != nil || errC != nil || !os.SameFile(ofA, ofC) {
 		t.Errorf("the volume has the large file twice: %v, %v", errA, errC)
 	}
-}
-
-// A change would restart the models of that release at an upgrade.
-func TestPodsOfGangway05KeepTheirCommand(t *testing.T) {
-	got := seeder(&corev1.Container{}, corev1.VolumeMount{}, "/folder", initcontainer.Scripts{UseShell: true}).Command
-	must(t, gangwaytesting.Equal([]string{"sh", "-c", `python3 -c "$0" "$@" || true`, seed, "/folder", "$(GANGWAY_NODE_NAME)"}, got))
 }
 
 func TestAFailedCopyLetsTheEngineStart(t *testing.T) {

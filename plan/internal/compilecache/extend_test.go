@@ -15,7 +15,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 const officialImage = "vllm/vllm-openai:v0.36.0"
@@ -30,7 +29,7 @@ func extendedPod(c corev1.Container, spec workloadv1alpha1.WeightsSpec) *corev1.
 		{Name: "empty", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}},
 	}}
 	weightsmount.Mount(pod, weightsmount.Files{Spec: &spec, Namespace: "team"})
-	SeparateNodes(pod, spec.Model, initcontainer.Scripts{})
+	SeparateNodes(pod, spec.Model, "")
 	weightsmount.AvoidSubPaths(pod)
 	Extend(pod, spec.Model)
 	return pod

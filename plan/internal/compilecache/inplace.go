@@ -58,11 +58,6 @@ func PrepareForUpdates(pod *corev1.Pod) {
 	}
 }
 
-// IsPreparedForUpdates reports whether PrepareForUpdates has changed a Pod.
-func IsPreparedForUpdates(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool { return readsAnnotation(&c) })
-}
-
 // FollowImages updates the workspace annotation of a Pod that PrepareForUpdates has changed, so that it matches the
 // Pod's current image. The caller must write the annotation and the image in the same update.
 func FollowImages(pod *corev1.Pod) {

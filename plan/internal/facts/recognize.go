@@ -12,7 +12,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/children"
-	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/internal/templatematch"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -100,7 +99,7 @@ func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 		if size := 1 + rev.Workers(r.Role); p.Index >= size || cmp.Or(p.GroupSize(), len(r.Pods)) != size || !m.couldBeOf(r, p, rev) {
 			return 0
 		}
-		n := templatematch.Match(essentialPod(r, p, rev), p.Pod)
+		n := matchPod(r, p, rev)
 		if n == 0 {
 			return 0
 		}
@@ -109,15 +108,24 @@ func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 	return values
 }
 
+// matchPod returns the number of values that a revision sets in a Pod, or 0 if any of those values differs. It ignores
+// the details of the weights, because any release may have created the Pod.
+func matchPod(r *state.Replica, p *state.Pod, rev *state.Revision) int {
+	wanted, actual := essentialPod(r, p, rev), p.Pod
+	if rev.Template.Weights != nil {
+		actual = actual.DeepCopy()
+		children.RemoveWeightsDetails(&wanted.Spec)
+		children.RemoveWeightsDetails(&actual.Spec)
+	}
+	return templatematch.Match(wanted, actual)
+}
+
 // essentialPod builds the Pod that a revision would produce, for comparison with an existing Pod. It omits the fields
 // that Kthena sets differently, or only in some versions.
 func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.Pod {
 	t := rev.Template
 	t.Plugins = slices.DeleteFunc(slices.Clone(t.Plugins), func(p workloadv1alpha1.PluginSpec) bool { return p.Name != plugins.PodTweaks })
 	pod := children.Pod(&workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace}}, t, "", children.PodID{Role: r.Role, Index: p.Index})
-	if compilecache.IsPreparedForUpdates(p.Pod) {
-		compilecache.PrepareForUpdates(pod)
-	}
 	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
 	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
 	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""

@@ -153,9 +153,6 @@ func (m *Model) DeadlineFor(p *state.Pod, since time.Time) time.Time {
 // ControllerRevision.
 func (m *Model) recordCommit(commit string) {
 	m.Update.Template.Commit, m.Update.Template.Choice = commit, m.Download.Choice
-	m.Update.Template.Choice.WithoutShell = true
-	m.Update.Template.Choice.WithoutSubPath = m.Update.Template.Weights.HostPath != ""
-	m.Update.Template.Choice.ExtendedCaches = m.Update.Template.Weights.HostPath != "" || m.Update.Template.Weights.ClaimName != ""
 	m.History.Update = m.History.Update.DeepCopy()
 	metav1.SetMetaDataAnnotation(&m.History.Update.ObjectMeta, names.AnnotationWeightsCommit, commit)
 	weights.RecordBytes(&m.History.Update.ObjectMeta, m.Download.Bytes)

@@ -3,8 +3,6 @@
 //
 // vLLM's resolver loads an adapter only if the adapter's base_model_name_or_path equals the model on the command line.
 // It has no setting for a second name, so the Pod gets a small vLLM plugin that tries both names.
-//
-// Pods outlive an upgrade of Gangway, so what this package adds to them must never change. A golden file checks that.
 package loranames
 
 import (
@@ -34,18 +32,14 @@ info.mkdir(parents=True, exist_ok=True)
 (folder / "gangway_adapters.py").write_text(sys.argv[1])
 (info / "METADATA").write_text("Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n")
 (info / "entry_points.txt").write_text("[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n")`
-	installWithShell = `info=$1/gangway_adapters-1.dist-info
-mkdir -p "$info"
-printf %s "$0" >"$1/gangway_adapters.py"
-printf 'Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n' >"$info/METADATA"
-printf '[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n' >"$info/entry_points.txt"`
 	// workspace is the working directory of the vllm-openai image.
 	workspace = "/vllm-workspace"
 )
 
 // AcceptBoth adds a vLLM plugin that accepts LoRA adapters for both the model's Hub name and its weights folder. It
-// changes the Pod only if the weights are mounted and the server may use vLLM's LoRA resolver.
-func AcceptBoth(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts) {
+// changes the Pod only if the weights are mounted and the server may use vLLM's LoRA resolver. downloadImage is
+// weights.image.
+func AcceptBoth(pod *corev1.PodSpec, model, downloadImage string) {
 	server, c, folder := withResolver(pod)
 	scratch := mountAt(server.Container(), weightsmount.ScratchPath)
 	if c == nil || scratch == nil {
@@ -53,13 +47,10 @@ func AcceptBoth(pod *corev1.PodSpec, model string, scripts initcontainer.Scripts
 	}
 	c.Env = append(withPluginFolder(c), corev1.EnvVar{Name: "GANGWAY_BASE_MODEL_NAMES", Value: model + " " + folder})
 	installer := initcontainer.ContainerBefore(c, initcontainer.AdaptersContainer)
-	if image := scripts.ImageFor(c); image != c.Image {
+	if image := initcontainer.ScriptImage(c, downloadImage); image != c.Image {
 		installer.Image, installer.ImagePullPolicy = image, ""
 	}
 	installer.Command = []string{"python3", "-c", install, resolver, pluginFolder}
-	if scripts.UseShell {
-		installer.Command = []string{"sh", "-ec", installWithShell, resolver, pluginFolder}
-	}
 	installer.VolumeMounts = []corev1.VolumeMount{*scratch}
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{installer})
 }

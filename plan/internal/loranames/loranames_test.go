@@ -11,52 +11,50 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
-	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
 // TestVLLMAdaptersNameTheHubOrTheFolderOfTheWeights in e2e/gateway gives such Pods to the real vLLM.
 
 var resolverFolder = corev1.EnvVar{Name: "VLLM_LORA_RESOLVER_CACHE_DIR", Value: "/adapters"}
 
-func podWith(c corev1.Container, scripts initcontainer.Scripts) *corev1.PodSpec {
+func podWith(c corev1.Container, downloadImage string) *corev1.PodSpec {
 	files := weightsmount.Files{Spec: &workloadv1alpha1.WeightsSpec{Model: "org/m", ClaimName: "models"}, Commit: "COMMIT"}
 	c.Name, c.Args = "vllm", []string{files.ModelPath(), "--served-model-name", "m", "--enable-lora"}
 	pod := &corev1.PodSpec{Containers: []corev1.Container{c}}
 	weightsmount.Mount(pod, files)
-	AcceptBoth(pod, "org/m", scripts)
+	AcceptBoth(pod, "org/m", downloadImage)
 	KeepHubName(pod, "org/m")
 	return pod
 }
 
 var official = corev1.Container{Image: "vllm/vllm-openai:v0.36.0", Env: []corev1.EnvVar{resolverFolder}}
 
-// A change of these golden files would restart models at an upgrade.
 func TestWhatPodsGet(t *testing.T) {
-	for file, scripts := range map[string]initcontainer.Scripts{"testdata/pod.yaml": {UseShell: true}, "testdata/pod-without-shell.yaml": {}} {
-		data, err := yaml.Marshal(podWith(official, scripts))
-		if err != nil {
-			t.Fatal(err)
-		}
-		gangwaytesting.Golden(t, file, data)
+	data, err := yaml.Marshal(podWith(official, ""))
+	if err != nil {
+		t.Fatal(err)
 	}
+	gangwaytesting.Golden(t, "testdata/pod.yaml", data)
 }
 
-func TestPythonInstallsWhatTheShellDoes(t *testing.T) {
-	installed := func(scripts initcontainer.Scripts) hubtest.Files {
-		command, folder := podWith(official, scripts).InitContainers[0].Command, t.TempDir()
-		if out, err := exec.CommandContext(t.Context(), command[0], append(command[1:4], folder+"/plugins")...).CombinedOutput(); err != nil {
-			t.Fatalf("%v: %s", err, out)
-		}
-		return hubtest.ReadFiles(t, folder+"/plugins")
+func TestTheInstallerWritesThePluginAndItsMetadata(t *testing.T) {
+	command, folder := podWith(official, "").InitContainers[0].Command, t.TempDir()+"/plugins"
+	if out, err := exec.CommandContext(t.Context(), command[0], append(command[1:4], folder)...).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
 	}
-	if err := gangwaytesting.Equal(installed(initcontainer.Scripts{UseShell: true}), installed(initcontainer.Scripts{})); err != nil {
+	want := hubtest.Files{
+		"gangway_adapters.py":                           []byte(resolver),
+		"gangway_adapters-1.dist-info/METADATA":         []byte("Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n"),
+		"gangway_adapters-1.dist-info/entry_points.txt": []byte("[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n"),
+	}
+	if err := gangwaytesting.Equal(want, hubtest.ReadFiles(t, folder)); err != nil {
 		t.Error(err)
 	}
 }
 
 func TestTheImageOfTheDownloadInstallsThePluginOfAnUnknownImage(t *testing.T) {
 	for image, want := range map[string]string{official.Image: official.Image, "example/vllm": "example/python"} {
-		pod := podWith(corev1.Container{Image: image, Env: official.Env}, initcontainer.Scripts{DownloadImage: "example/python"})
+		pod := podWith(corev1.Container{Image: image, Env: official.Env}, "example/python")
 		if got := pod.InitContainers[0].Image; got != want {
 			t.Errorf("%s: got %s, want %s", image, got, want)
 		}
@@ -72,7 +70,7 @@ func TestWhatAContainerHasIsKept(t *testing.T) {
 		"its own path": {corev1.Container{Env: []corev1.EnvVar{resolverFolder, {Name: "PYTHONPATH", Value: "/own"}}}, "/own:" + pluginFolder},
 		"only envFrom": {corev1.Container{EnvFrom: []corev1.EnvFromSource{{}}}, "$(PYTHONPATH):" + pluginFolder},
 	} {
-		got, pythonPath := podWith(c.server, initcontainer.Scripts{}).Containers[0], ""
+		got, pythonPath := podWith(c.server, "").Containers[0], ""
 		if v := variable(got.Env, "PYTHONPATH"); v != nil {
 			pythonPath = v.Value
 		}

@@ -34,7 +34,7 @@ func TestWhatPodsGetWithoutAClaim(t *testing.T) {
 	for name, hostPath := range map[string]string{"in-pod": "", "on-node": "/mnt/models/"} {
 		m := withoutClaim(t, hostPath)
 		initcontainer.AddWeights(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Namespace: "team", Commit: first}, "")
-		m.Pod.Spec = initcontainer.WithoutScript(m.Pod.Spec)
+		initcontainer.Of(&m.Pod.Spec).Command = nil
 		wantGolden(t, "testdata/"+name+".yaml", m.Pod)
 	}
 }

@@ -44,14 +44,16 @@ containers:
   workingDir: /vllm-workspace
 initContainers:
 - command:
-  - sh
-  - -ec
+  - python3
+  - -c
   - |-
-    info=$1/gangway_adapters-1.dist-info
-    mkdir -p "$info"
-    printf %s "$0" >"$1/gangway_adapters.py"
-    printf 'Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n' >"$info/METADATA"
-    printf '[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n' >"$info/entry_points.txt"
+    import pathlib, sys
+    folder = pathlib.Path(sys.argv[2])
+    info = folder / "gangway_adapters-1.dist-info"
+    info.mkdir(parents=True, exist_ok=True)
+    (folder / "gangway_adapters.py").write_text(sys.argv[1])
+    (info / "METADATA").write_text("Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n")
+    (info / "entry_points.txt").write_text("[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n")
   - |
     """A plugin of vLLM that finds the adapters that name their base model in another way than the command line does."""
 
