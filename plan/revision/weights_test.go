@@ -68,7 +68,7 @@ func TestARevisionHasAllOfItsCommitsOrNone(t *testing.T) {
 	stored.Annotations[names.AnnotationWeightsCommit] = commit
 	for annotation, want := range map[string]string{"org/draft@" + commit: commit, "org/draft@../other": "", "": ""} {
 		stored.Annotations["gangway.dev/weights-additional"] = annotation
-		if got, err := revision.Decode(stored); err != nil || got.Commit != want || got.Choice.Additional.Of("org/draft") != want {
+		if got, err := revision.Decode(stored); err != nil || got.Commit != want || got.Choice.Additional["org/draft"] != want {
 			t.Errorf("%q: commit %q with %q, error %v", annotation, got.Commit, got.Choice.Additional, err)
 		}
 	}

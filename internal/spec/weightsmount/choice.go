@@ -31,18 +31,18 @@ func RecordedChoice(o metav1.Object) Choice {
 	asked, found, _ := strings.Cut(o.GetAnnotations()[annotationChoice], "/")
 	return Choice{
 		Asked: download.Format(asked), Found: download.Format(found),
-		Additional: Commits(o.GetAnnotations()[annotationAdditional]),
+		Additional: parseCommits(o.GetAnnotations()[annotationAdditional]),
 	}
 }
 
 // Record stores the Choice on a ControllerRevision or a Deployment. The zero value needs no annotation.
 func (c Choice) Record(o *metav1.ObjectMeta) {
 	delete(o.Annotations, annotationChoice)
-	if c != (Choice{}) {
+	if c.Asked != "" || c.Found != "" {
 		metav1.SetMetaDataAnnotation(o, annotationChoice, string(c.Asked+"/"+c.Found))
 	}
 	delete(o.Annotations, annotationAdditional)
-	if c.Additional != "" {
-		metav1.SetMetaDataAnnotation(o, annotationAdditional, string(c.Additional))
+	if len(c.Additional) > 0 {
+		metav1.SetMetaDataAnnotation(o, annotationAdditional, c.Additional.format())
 	}
 }

@@ -31,7 +31,7 @@ type Files struct {
 func (f Files) Request() download.Request {
 	request := download.Request{Model: f.Spec.Model, Revision: f.Commit, Include: f.Spec.Include, Format: f.Format}
 	for _, a := range f.Spec.Additional {
-		revision := cmp.Or(f.Additional.Of(a.Model), a.Revision)
+		revision := cmp.Or(f.Additional[a.Model], a.Revision)
 		request.Additional = append(request.Additional, download.Repository{Model: a.Model, Revision: revision, Include: a.Include})
 	}
 	switch {

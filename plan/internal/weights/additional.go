@@ -27,7 +27,7 @@ func canonicalAdditional(written []workloadv1alpha1.AdditionalWeights) (canonica
 // already known.
 func additionalStatus(source *workloadv1alpha1.WeightsSpec, known weightsmount.Commits) (status []workloadv1alpha1.AdditionalWeightsStatus) {
 	for _, a := range source.Additional {
-		status = append(status, workloadv1alpha1.AdditionalWeightsStatus{Model: a.Model, Revision: a.Revision, Include: a.Include, Commit: known.Of(a.Model)})
+		status = append(status, workloadv1alpha1.AdditionalWeightsStatus{Model: a.Model, Revision: a.Revision, Include: a.Include, Commit: known[a.Model]})
 	}
 	return status
 }
@@ -56,7 +56,7 @@ func requestedAdditional(in *Input, record *workloadv1alpha1.WeightsStatus) weig
 	requested := slices.Clone(record.Additional)
 	for i := range requested {
 		a := &requested[i]
-		a.Commit = cmp.Or(a.Commit, in.KnownChoice.Additional.Of(a.Model), earlierCommit(in.Records, a))
+		a.Commit = cmp.Or(a.Commit, in.KnownChoice.Additional[a.Model], earlierCommit(in.Records, a))
 	}
 	return weightsmount.CommitsOf(requested)
 }

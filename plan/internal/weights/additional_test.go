@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 )
 
-var draftAtSecond = weightsmount.Commits("org/draft@" + second)
+var draftAtSecond = weightsmount.Commits{"org/draft": second}
 
 func withDraft(t *testing.T) *model {
 	m := newModel(t)

@@ -30,7 +30,7 @@ func askedFormat(in *Input) download.Format {
 // would.
 func matchesFormat(in *Input, earlier weightsmount.Choice) bool {
 	asked := askedFormat(in)
-	if earlier != (weightsmount.Choice{}) {
+	if earlier.Asked != "" || earlier.Found != "" {
 		return earlier.Asked == asked
 	}
 	// Gangway 0.4.0 recorded no format, and did not inspect the tokenizer. Only a model whose name matches one of

@@ -91,7 +91,7 @@ func hash(value any) string {
 func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []workloadv1alpha1.WeightsStatus) {
 	s, isFound := Source(in.Spec), false
 	own = workloadv1alpha1.WeightsStatus{
-		Model: s.Model, Revision: s.Revision, Include: s.Include, Additional: additionalStatus(s, ""),
+		Model: s.Model, Revision: s.Revision, Include: s.Include, Additional: additionalStatus(s, nil),
 		ClaimName: s.ClaimName, HostPath: s.HostPath, SecretName: s.SecretName, Image: s.Image,
 		EngineFormat: string(askedFormat(in)),
 	}
