@@ -63,9 +63,6 @@ func ignoringPlugins(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelS
 
 func serverMessages() []messageCase {
 	vllm := func(container string) *workloadv1alpha1.ModelServing { return modelOf(officialImage, container, "") }
-	nextImage := func(name, container string) messageCase {
-		return editedModel(name, ignoringPlugins(modelOf("llm:1", container, withVLLM)), modelOf("llm:2", container, withVLLM))
-	}
 	return []messageCase{
 		engineCase("the variables of a LeaderWorkerSet", "sglang", engineRole("a", 1,
 			`args: [m, --tp=16, --nnodes=$(LWS_GROUP_SIZE), --node-rank=$(LWS_WORKER_INDEX), "--dist-init-addr=$(LWS_LEADER_ADDRESS):20000"]`+eightGPUs), ""),
@@ -78,8 +75,6 @@ func serverMessages() []messageCase {
 		newModel("another port than the route's", vllm("args: [m, --port=9000]")),
 		newModel("a name that the engine lacks", modelOf(officialImage, "args: [m]", "gatewayRef: {models: [chat]}")),
 		editedModel("an edit that cannot start", vllm("args: [m]"), vllm("args: [m, --node-rank=$(LWS_WORKER_INDEX)]")),
-		nextImage("the next image of a model whose plugin was ignored", ""),
-		nextImage("the same with a model in its arguments", "args: [m]"),
 	}
 }
 
@@ -215,12 +210,6 @@ func TestEditsKeepAModelAbleToStart(t *testing.T) {
 	ignored := func(container, spec string) *workloadv1alpha1.ModelServing {
 		return ignoringPlugins(modelOf("llm:1", container, spec))
 	}
-	withWorker := func(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
-		role := &ms.Spec.Template.Roles[0]
-		role.WorkerReplicas, role.WorkerTemplate = 1, role.EntryTemplate.DeepCopy()
-		return ms
-	}
-	const sglang = "plugins: [{name: sglang}], gatewayRef: {port: 8000, models: ['qwen:8b']}"
 	for name, tc := range map[string]struct {
 		old, ms *workloadv1alpha1.ModelServing
 		want    string
@@ -233,21 +222,11 @@ func TestEditsKeepAModelAbleToStart(t *testing.T) {
 		"a script may cope":        {vllm("args: [m]", ""), vllm("command: [sh, -c, 'vllm serve m -r $LWS_WORKER_INDEX']", ""), "variable-not-replaced"},
 		"a script calls a program": {vllm("args: [m]", ""), vllm("command: [sh, -c, 'vllm serve m --seed $(nproc) -r ${LWS_WORKER_INDEX:-0}']", ""), ""},
 
-		"ignored plugin: a new image":    {ignored("", withVLLM), modelOf("llm:2", "", withVLLM), refused},
-		"ignored plugin: a new variable": {ignored("", withVLLM), modelOf("llm:1", "env: [{name: A}]", withVLLM), refused},
-		"ignored plugin: a new name":     {ignored("", withVLLM), modelOf("llm:1", "", withVLLM+", gatewayRef: {models: [a]}"), refused},
-		"ignored plugin: its arguments":  {ignored(lws, withVLLM), modelOf("llm:2", lws, withVLLM), refused + ",engine-plugin-begins"},
-		"ignored plugin: SGLang's name":  {ignored("args: [m]", sglang), modelOf("llm:2", "args: [m]", sglang), refused},
-		"ignored plugin: its workers": {
-			withWorker(ignored("command: [vllm, serve, m]", withVLLM)), withWorker(modelOf("llm:2", "command: [vllm, serve, m]", withVLLM)), refused + "," + refused,
-		},
-		"ignored plugin: more replicas":   {ignored("", withVLLM), modelOf("llm:1", "", withVLLM+", replicas: 5"), "engine-model"},
-		"ignored plugin: it is removed":   {ignored("", withVLLM), modelOf("llm:2", "", ""), ""},
-		"ignored plugin: it gets a model": {ignored("", withVLLM), modelOf("llm:2", "args: [m]", withVLLM), "engine-plugin-begins"},
-		"ignored plugin: the same command": {
-			ignored("command: [vllm, serve]", withVLLM), modelOf("llm:2", "command: [vllm, serve]", withVLLM), "engine-model",
-		},
-		"a plugin that is in effect": {modelOf("llm:1", "args: [m]", withVLLM), modelOf("llm:2", "args: [m]", withVLLM), ""},
+		"ignored plugin: a new image":   {ignored("", withVLLM), modelOf("llm:2", "", withVLLM), "engine-model"},
+		"ignored plugin: its arguments": {ignored(lws, withVLLM), modelOf("llm:2", lws, withVLLM), refused},
+		"ignored plugin: more replicas": {ignored("", withVLLM), modelOf("llm:1", "", withVLLM+", replicas: 5"), "engine-model"},
+		"ignored plugin: it is removed": {ignored("", withVLLM), modelOf("llm:2", "", ""), ""},
+		"a plugin that is in effect":    {modelOf("llm:1", "args: [m]", withVLLM), modelOf("llm:2", "args: [m]", withVLLM), ""},
 	} {
 		if got := strings.Join(rulesOf(editedModel(name, tc.old, tc.ms).validate()), ","); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)

@@ -8,26 +8,17 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-var (
-	ruleEditCannotStart = newRule(Rule{
-		ID: "edit-cannot-start", Effect: Rejects, Field: serverArgsFields,
-		Requirement: "this edit would replace the Pods with Pods that cannot start",
-		Example:     "an edit that adds --node-rank=$(LWS_WORKER_INDEX)",
-		Fix:         "follow the advice in the message",
-	})
-	warnPluginBegins = newRule(Rule{
-		ID: "engine-plugin-begins", Effect: Warns, Field: "*Template.spec.containers[].command",
-		Requirement: "this edit activates a plugin that an earlier release ignored, which replaces the image's entrypoint",
-		Example:     "changing the image of a 0.3.0 model that lists the vllm plugin",
-		Fix:         "remove the plugin, or set the command to the entrypoint",
-	})
-)
+var ruleEditCannotStart = newRule(Rule{
+	ID: "edit-cannot-start", Effect: Rejects, Field: serverArgsFields,
+	Requirement: "this edit would replace the Pods with Pods that cannot start",
+	Example:     "an edit that adds --node-rank=$(LWS_WORKER_INDEX)",
+	Fix:         "follow the advice in the message",
+})
 
 // addedFailures returns the startup failures that an edit introduces and that are certain to occur. A model that
 // already has such a failure can still be changed in other ways.
@@ -74,14 +65,13 @@ func joinedArgumentFailures(s server) (failures []startupFailure) {
 	return failures
 }
 
-// rejectFailures replaces the warnings for the given startup failures with errors. In each error, cause precedes the
-// failure's own message.
-func rejectFailures(failures []startupFailure, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
+// rejectFailures replaces the warnings for the given startup failures with errors.
+func rejectFailures(failures []startupFailure, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	for _, failure := range failures {
 		warnings = slices.DeleteFunc(warnings, func(w Warning) bool { return w == failure.Warning })
 		errs = append(errs, &field.Error{
 			Type: field.ErrorTypeForbidden, Field: failure.Field, BadValue: "", Origin: ruleEditCannotStart.ID,
-			Detail: ruleEditCannotStart.Requirement + ": " + cause + strings.TrimSuffix(failure.Message, acceptedAsUnchanged),
+			Detail: ruleEditCannotStart.Requirement + ": " + strings.TrimSuffix(failure.Message, acceptedAsUnchanged),
 		})
 	}
 	return errs, warnings
@@ -91,28 +81,15 @@ func rejectFailures(failures []startupFailure, cause string, errs field.ErrorLis
 // other rules, and are returned with the changes.
 //
 // Releases before 0.4.0 accepted the vllm and sglang plugins as unknown plugins, and ignored them. Such a model runs as
-// written until an edit gives it a new revision. Any error in the command that the plugin generates then counts as new,
-// even though the old object has it too.
+// written until an edit gives it a new revision, so the edit is compared with the model as written.
 func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, state ClusterState, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
-	running := old
-	if engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
-		failures := pluginFailures(ms, warnings)
-		errs, warnings = rejectFailures(failures, pluginTakesEffect, errs, warnings)
-		if ignoresPlugins(old) {
-			running = engineplugin.WithoutPlugins(old)
-			if len(failures) == 0 {
-				warnings = append(warnings, entrypointWarnings(ms)...)
-			}
-		}
-	}
-	servers := modelServingServers(running)
-	if running != old {
+	edited, running := modelServingServers(ms), modelServingServers(old)
+	if engineplugin.SourceOf(old) != nil && changesRevision(ms, old) && ignoresPlugins(old) {
 		// An unknown image's entrypoint may have handled arguments that the plugin now passes directly to the engine,
 		// so its old failures do not count.
-		servers = slices.DeleteFunc(servers, func(s server) bool { return !s.IsCertain() })
+		running = slices.DeleteFunc(modelServingServers(engineplugin.WithoutPlugins(old)), func(s server) bool { return !s.IsCertain() })
 	}
-	edited := modelServingServers(ms)
-	return rejectFailures(append(addedFailures(edited, servers), addedClaimedGPUFailures(state, edited, servers)...), "", errs, warnings)
+	return rejectFailures(append(addedFailures(edited, running), addedClaimedGPUFailures(state, edited, running)...), errs, warnings)
 }
 
 // changesRevision reports whether an edit creates a new revision, which makes the engine plugins expand the templates
@@ -128,52 +105,4 @@ func changesRevision(ms, old *workloadv1alpha1.ModelServing) bool {
 func ignoresPlugins(ms *workloadv1alpha1.ModelServing) bool {
 	plain, _, _, err := revision.Resolve(engineplugin.WithoutPlugins(ms), nil)
 	return err == nil && plain.Labels[names.LabelRevision] == ms.Status.UpdateRevision
-}
-
-// pluginFailures selects the warnings for preexisting errors that will keep the engine from starting once a plugin
-// changes its command. Admission rejects these errors in new objects, so a model that has one has never run with its
-// plugin.
-func pluginFailures(ms *workloadv1alpha1.ModelServing, warnings []Warning) (failures []startupFailure) {
-	for _, r := range engineRoles(ms) {
-		if r.entry == nil {
-			continue // The plugin leaves this role alone.
-		}
-		var fatal []string
-		if r.entry.JoinsPods() && r.entry.IsDirect() {
-			fatal = append(fatal, ruleEngineServers.ID, ruleEngineNodes.ID, ruleEngineRanks.ID, ruleEngineGPUs.ID)
-		}
-		if slices.ContainsFunc(r.writtenServers(), replacesEntrypoint) {
-			fatal = append(fatal, ruleEngineModel.ID, ruleEngineNodes.ID, ruleEngineRanks.ID, ruleEngineGPUs.ID)
-		}
-		served := r.entry.ServedNames()
-		getsBadName := r.entry.Engine == engine.SGLang && r.entry.IsDirect() && len(served) > 0 && strings.Contains(served[0], ":")
-		for _, w := range warnings {
-			isOfRole := slices.Contains(fatal, w.Rule) && strings.HasPrefix(w.Field, r.path.String()+".")
-			isKnown := slices.ContainsFunc(failures, func(failure startupFailure) bool { return failure.Warning == w })
-			if (isOfRole || getsBadName && w.Rule == ruleEngineName.ID) && !isKnown {
-				failures = append(failures, startupFailure{Warning: w})
-			}
-		}
-	}
-	return failures
-}
-
-const pluginTakesEffect = "the plugin, which earlier releases ignored, now takes effect; remove it, or correct this: "
-
-// replacesEntrypoint reports whether the engine plugin makes a container run a different program than its image's
-// entrypoint.
-func replacesEntrypoint(s *engineplugin.Server) bool {
-	c := s.Container()
-	getsCommand := len(c.Command) == 0 && len(s.Command()) > 0
-	return s.HasCommandOfEntry || getsCommand && !engine.IsOfficialVLLMImage(c.Image)
-}
-
-func entrypointWarnings(ms *workloadv1alpha1.ModelServing) (warnings []Warning) {
-	for _, r := range engineRoles(ms) {
-		if r.entry != nil && replacesEntrypoint(r.entry) && len(warnings) < maxErrors {
-			warnings = append(warnings, warnPluginBegins.warn(r.containerPath(r.entry).Child("command"),
-				"if the image must not run %s, %s", flowList(r.entry.Command()), warnPluginBegins.Fix))
-		}
-	}
-	return warnings
 }

@@ -76,7 +76,7 @@ func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (fie
 	warnings = append(warnings, smallDefaultWarnings(v, old)...)
 	warnings = append(warnings, vllmServiceEditWarnings(v, old, s)...)
 	edited, running := []server{vllmServer(&v.Spec)}, []server{vllmServer(&old.Spec)}
-	return rejectFailures(append(addedFailures(edited, running), addedClaimedGPUFailures(s, edited, running)...), "", errs, append(warnings, refWarnings...))
+	return rejectFailures(append(addedFailures(edited, running), addedClaimedGPUFailures(s, edited, running)...), errs, append(warnings, refWarnings...))
 }
 
 func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResult) field.ErrorList {

@@ -21,7 +21,6 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
-	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/gateway/hostpattern"
@@ -29,7 +28,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/modelautoscalers"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 	"github.com/gangway-serving/gangway/webhooks/internal/authwarnings"
@@ -81,13 +79,6 @@ func (w *world) admit() (all complaints) {
 		case w.settings().Scales:
 			all.add(validating.Scale(was, *model.Spec.Replicas), nil)
 		case isUpdate:
-			if w.settings().IgnoredPlugins {
-				plain, _, _, err := revision.Resolve(engineplugin.WithoutPlugins(was), nil)
-				if err != nil {
-					w.t.Fatal(err)
-				}
-				was.Status.UpdateRevision = plain.Labels[names.LabelRevision]
-			}
 			model.Status = was.Status
 			all.add(validating.ModelServingUpdate(model, was, w.clusterState(model)))
 		default:

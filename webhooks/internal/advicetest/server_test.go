@@ -1,10 +1,6 @@
 package advicetest
 
-const (
-	lwsRank = `container.args.+: --node-rank=$(LWS_WORKER_INDEX)`
-	// ownEntrypoint is a model whose image starts its own server.
-	ownEntrypoint = `container.image: "llm:1", container.args: [Qwen/Qwen3-8B]`
-)
+const lwsRank = `container.args.+: --node-rank=$(LWS_WORKER_INDEX)`
 
 var serverEntries = []entry{
 	{
@@ -55,15 +51,5 @@ var serverEntries = []entry{
 	{
 		rule: "edit-cannot-start", given: given(modelServing), update: lwsRank, harm: doesNotRun, because: "$(LWS_WORKER_INDEX)",
 		advice: ways{`use WORKER_INDEX instead`: `container.args.2: --node-rank=$(WORKER_INDEX)`},
-	},
-	{
-		rule: "edit-cannot-start", given: given(modelServing, plugin, ownEntrypoint, `container.args: null`), update: `container.image: "llm:2"`,
-		harm: doesNotRun, because: "executable file not found",
-		advice: ways{`remove it`: `spec.plugins: null`},
-	},
-	{
-		rule: "engine-plugin-begins", given: given(modelServing, plugin, ownEntrypoint, `cluster.ignoredPlugins: true`), update: `container.image: "llm:2"`,
-		harm: doesNotRun, because: "executable file not found",
-		advice: ways{`remove the plugin`: `spec.plugins: null`, `set the command to the entrypoint`: `container.command: [/start, --served-model-name=qwen]`},
 	},
 }

@@ -45,8 +45,6 @@ type settings struct {
 	ManagerMiB int64
 	// Scales says that spec.replicas is changed through the subresource scale.
 	Scales bool
-	// IgnoredPlugins says that the model runs with the revision of a release that ignored the plugins vllm and sglang.
-	IgnoredPlugins bool
 	// DryRuns lets admission ask the API server about the first Pod template, which takes time.
 	DryRuns bool
 	// EnforcesBaseline gives the namespace that Pod Security Standard.
