@@ -131,3 +131,10 @@ func TestTwoUsesOfARepositoryShareOneEntry(t *testing.T) {
 	w.must(gangwaytesting.Equal(1, strings.Count(strings.Join(additionalOf(ms)[0].Include, " "), "*.json")))
 	w.serve("org/sql", "--dry-run", "--", "--tokenizer=org/sql", "--tokenizer-revision=v2").fails("org/sql is specified with two revisions")
 }
+
+func additionalOf(ms *workloadv1alpha1.ModelServing) []workloadv1alpha1.AdditionalWeights {
+	if ms.Spec.Weights == nil {
+		return nil
+	}
+	return ms.Spec.Weights.Additional
+}

@@ -91,7 +91,6 @@ func (r *runner) tryModel(ctx context.Context, d *decision) (before, after *work
 	}
 	before, after, err = r.writeModel(ctx, *d, dryRun)
 	if err == nil && before != nil {
-		r.keepEarlierChoices(d, before, after)
 		r.keepAffinity(d, before, after)
 	}
 	return before, after, err

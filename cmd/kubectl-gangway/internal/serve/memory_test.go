@@ -2,8 +2,6 @@ package serve
 
 import (
 	"fmt"
-	"os"
-	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
@@ -228,42 +225,5 @@ func TestACommandCanBeRepeatedAfterTheReportedMemoryHasChanged(t *testing.T) {
 		w.repeats(command).lacks("earlier sizing")
 		w.reportMemory(a100, 80640)
 		w.repeats(command)
-	})
-}
-
-// createAsRelease creates the objects that serve wrote in Gangway 0.8.0. The files omit the comments.
-func (w *world) createAsRelease(file string) {
-	w.Helper()
-	written, err := os.ReadFile("testdata/0.8.0/" + file + ".yaml")
-	w.must(err)
-	text := strings.NewReplacer("team", w.namespace, "https://mirror.example.com", w.hubURL).Replace(string(written))
-	if template, model, hasTemplate := strings.Cut(text, "\n---\n"); hasTemplate {
-		w.create(template)
-		text = model
-	}
-	record, err := yaml.YAMLToJSON([]byte(text))
-	w.must(err)
-	w.createAsRecorded(string(record))
-}
-
-func TestAModelWithExactMemoryStaysUnchangedUntilItIsOverwritten(t *testing.T) {
-	underBothMechanisms(t, func(w gpuWorld) {
-		const command = qwenNow + "--kv-offload=auto "
-		node := w.addGPUs("h100", nvidia.H100, 8)
-		w.createAsRelease("exact-memory-" + path.Base(w.Name()))
-		w.repeats(command).succeeds("may not tolerate a change").lacks(stranded)
-		w.onOwnNodes(command+"--gpus=2").fails("differs in", "--overwrite")
-		if w.usesDRA {
-			name := w.templates()[0]
-			w.must(server.Client.DeleteAllOf(w.Context(), &resourcev1.ResourceClaimTemplate{}, client.InNamespace(w.namespace)))
-			w.onOwnNodes(command).succeeds("resourceclaimtemplate/"+name+" created", "unchanged")
-		}
-
-		w.reportMemory(node, lessMiB)
-		w.wantGPUOn(node, false)
-		w.repeats(command).succeeds(stranded, "--overwrite")
-		w.onOwnNodes(command+"--overwrite").succeeds("configured").lacks(stranded, "must wait")
-		w.wantGPUOn(node, true)
-		w.repeats(command).lacks("earlier")
 	})
 }

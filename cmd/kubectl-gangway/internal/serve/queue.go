@@ -77,7 +77,7 @@ func (r *runner) updateWarnings(ctx context.Context, d decision) ([]string, erro
 }
 
 // keepAffinity keeps an existing model's node affinity if nothing else would change and --overwrite is not set. Otherwise, repeating a
-// serve command would fail after the queue's flavors have changed, or for a model that an earlier release wrote.
+// serve command would fail after the queue's flavors have changed.
 func (r *runner) keepAffinity(d *decision, before, after *workloadv1alpha1.ModelServing) {
 	if r.overwrite || d.Hardware.Queue == nil || len(before.Spec.Template.Roles) != 1 {
 		return

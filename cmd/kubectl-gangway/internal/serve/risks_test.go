@@ -1,7 +1,6 @@
 package serve
 
 import (
-	"path"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -100,26 +99,6 @@ func TestDynamicMIGCountsOnlySlicesThatCanExistTogether(t *testing.T) {
 	w.onOwnNodes(command+"--kv-offload=auto").succeeds("MIG slice 3g.40gb", "memory: 27Gi").claims(1, map[string]int{"mig": 2})
 	w.onOwnNodes(command + "--replicas=3").succeeds("capacity for only 2 of the 3 replicas").lacks("maxSurge")
 	w.onOwnNodes(command+"--gpu-memory=80Gi").succeeds().lacks("MIG").claims(1, map[string]int{"mig": 1})
-}
-
-func TestEarlierModelsOnRiskyGPUsStayUnchanged(t *testing.T) {
-	t.Run("shared", func(t *testing.T) {
-		w := newDRAWorld(t)
-		w.addDRANode(sharedSlice("shared", 4, false))
-		w.createAsRelease("shared-devices")
-		w.repeats(qwenNow).succeeds(sharedDevice)
-	})
-	t.Run("dynamic MIG", func(t *testing.T) {
-		w := newDRAWorld(t)
-		w.setMemory(w.addDRANode(nvidia.DynamicMIGSlice("mig")), "800Gi")
-		w.createAsRelease("dynamic-mig")
-		w.repeats(qwenNow + "--kv-offload=auto --replicas=3")
-	})
-	underBothMechanisms(t, func(w gpuWorld) {
-		w.label(w.addGPUs("h100", nvidia.H100, 8), "nvidia.com/mig.config", "all-1g.10gb")
-		w.createAsRelease("exact-memory-" + path.Base(w.Name()))
-		w.repeats(qwenNow + "--kv-offload=auto").succeeds(inMIGMode)
-	})
 }
 
 // setHealthy sets the number of GPUs that a device plugin reports as healthy.

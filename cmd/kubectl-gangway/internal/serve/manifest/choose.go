@@ -137,9 +137,6 @@ type Choices struct {
 	HasGang, HasSurge bool
 	// LacksNodes is true if not all replicas would fit even on empty nodes. Notes then says so.
 	LacksNodes bool
-	// HasObstacles is true if the Pods would fail to start on some of the GPU nodes, which NodeAffinity may therefore
-	// exclude.
-	HasObstacles bool
 
 	// existing is the model that the manifest would replace, or nil.
 	existing *workloadv1alpha1.ModelServing

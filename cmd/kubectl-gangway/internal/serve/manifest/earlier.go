@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -58,35 +57,13 @@ func (e Existing) TemplateName() string {
 	return ""
 }
 
-var claimedMiB = regexp.MustCompile(`quantity\("(\d+)Mi"\)`)
-
-// sizedFor returns the GPU memory in MiB that the model was sized for, or 0. Models from earlier releases lack the annotation, but
-// their selectors contain the exact amount.
+// sizedFor returns the GPU memory in MiB that the model was sized for, or 0.
 func (e Existing) sizedFor() int {
-	text := strings.TrimSuffix(e.Annotations[AnnotationSizedFor], "Mi")
-	if match := claimedMiB.FindStringSubmatch(e.Selector); text == "" && match != nil {
-		text = match[1]
+	mib, err := strconv.ParseUint(strings.TrimSuffix(e.Annotations[AnnotationSizedFor], "Mi"), 10, 24)
+	if err != nil {
+		return 0
 	}
-	if mib, err := strconv.ParseUint(text, 10, 24); err == nil {
-		return int(mib)
-	}
-	required := map[string]string{}
-	if terms := affinityOf(e.pod()); len(terms) > 0 { // The first node affinity term selects the smallest GPUs.
-		for _, r := range terms[0] {
-			if isEquality(r) {
-				required[r.Key] = r.Values[0]
-			}
-		}
-	}
-	maps.Copy(required, e.pod().NodeSelector)
-	for _, container := range e.pod().Containers {
-		for name := range container.Resources.Limits {
-			if sizing.VendorOf(name) != "" {
-				return gpulabels.Read(name, required).MiB
-			}
-		}
-	}
-	return 0
+	return int(mib)
 }
 
 func affinityOf(pod *corev1.PodSpec) (terms []gpulabels.Term) {
@@ -103,22 +80,14 @@ func affinityOf(pod *corev1.PodSpec) (terms []gpulabels.Term) {
 func Repeat(m *model.Model, cluster Cluster, desired Options, e Existing) iter.Seq[*Choices] {
 	hardware, mib := desired.Hardware, e.sizedFor()
 	hardware.Devices, hardware.Mechanism = cluster.Devices, (&Choices{existing: e.ModelServing}).existingMechanism()
-	isOldRelease := e.Annotations[AnnotationSizedFor] == ""
-	var attempts []sizing.Earlier
-	if isOldRelease { // A cloud provider's labels do not reveal the exact amount of GPU memory, so first try the current amount.
-		attempts = append(attempts, sizing.Earlier{IsOldRelease: true})
-	}
-	for _, gpuType := range hardware.TypesWith(mib, cluster.Nodes) {
-		attempts = append(attempts, sizing.Earlier{MiB: mib, Type: gpuType, IsOldRelease: isOldRelease})
-	}
 	return func(yield func(*Choices) bool) {
-		for _, earlier := range attempts {
-			desired.Hardware.Earlier = earlier
+		for _, gpuType := range hardware.TypesWith(mib, cluster.Nodes) {
+			desired.Hardware.Earlier = sizing.Earlier{MiB: mib, Type: gpuType}
 			c, err := chooseHardware(m, cluster, desired)
 			if err != nil {
 				continue
 			}
-			if p := c.Layout.Pool; mib > 0 && !p.IsAssumed && gpulabels.IsSimilar(p.GPU.MiB, mib) {
+			if p := c.Layout.Pool; !p.IsAssumed && gpulabels.IsSimilar(p.GPU.MiB, mib) {
 				c.keepSelectors(e)
 			}
 			c.noteEarlier(cluster)
@@ -152,14 +121,10 @@ func (c *Choices) keepSelectors(e Existing) {
 // noteEarlier adds a note that explains the drawback of keeping the earlier choices, and how to replace them.
 func (c *Choices) noteEarlier(cluster Cluster) {
 	const fix = "run this command with --overwrite, which replaces the Pods"
-	switch {
-	case !c.Layout.Pool.IsAssumed && len(c.targets(cluster)) == 0:
+	if !c.Layout.Pool.IsAssumed && len(c.targets(cluster)) == 0 {
 		c.note("new Pods of the model stay Pending, because its selectors no longer match any GPU, for example after a change in the " +
 			"reported GPU memory; to size the model for the current GPUs, " + fix)
-	case c.Hardware.Earlier.IsOldRelease:
-		c.note("the model keeps the sizing and the GPU selectors that an earlier version of serve chose, which may not tolerate a change " +
-			"in the reported GPU memory; to choose them again, " + fix)
-	default:
-		c.note("the model keeps its earlier sizing and GPU selectors, which serve would now choose differently; to choose them again, " + fix)
+		return
 	}
+	c.note("the model keeps its earlier sizing and GPU selectors, which serve would now choose differently; to choose them again, " + fix)
 }

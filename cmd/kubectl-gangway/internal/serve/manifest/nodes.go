@@ -20,7 +20,6 @@ func (c *Choices) chooseNodes(cluster Cluster, size sizing.Constraints) (l sizin
 	hardware := c.Hardware
 	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
 	hardware.Obstacles = c.obstacles()
-	c.HasObstacles = hardware.FindsObstacle(cluster.Nodes)
 	l, c.terms, err = sizing.FitNodes(c.Model, cluster.Nodes, hardware, size)
 	if err != nil {
 		return l, c.explainQueue(c.explainFailure(err, cluster))

@@ -55,11 +55,8 @@ func (p Pool) Devices(node string) (all []*dra.Device) {
 func (p Pool) DevicesInUse(node string) int {
 	h := p.hardware
 	all := slices.DeleteFunc(sortedByMemory(h.Devices.OnNode(node)), func(d *dra.Device) bool { return ClassOf(d) == "" })
-	if h.Earlier.IsOldRelease {
-		return len(slices.DeleteFunc(all, func(d *dra.Device) bool { return d.IsPartition() && ClassOf(d) != p.Claim.Class }))
-	}
-	own := h.pack(p.Devices(node), nil)
-	return len(own) + len(h.pack(all, own))
+	own := h.Devices.Pack(p.Devices(node), nil)
+	return len(own) + len(h.Devices.Pack(all, own))
 }
 
 // deviceClaim returns a DRA claim that selects a pool's devices, and a node affinity term that excludes unsuitable
@@ -73,11 +70,7 @@ func (f nodeFinder) deviceClaim(p Pool) (DeviceClaim, gpulabels.Term) {
 	}
 	var alternatives []string
 	for _, k := range p.kinds {
-		least := p.LeastMiB
-		if f.Earlier.IsOldRelease {
-			least = k.gpu.MiB
-		}
-		alternatives = append(alternatives, strings.Join(k.conditions(inClass, least), and))
+		alternatives = append(alternatives, strings.Join(k.conditions(inClass, p.LeastMiB), and))
 	}
 	c.Selector = alternatives[0]
 	if len(alternatives) > 1 {

@@ -61,9 +61,6 @@ type Earlier struct {
 	// are used only if their type equals the Type field.
 	MiB  int
 	Type string
-	// IsOldRelease selects the rules of Gangway 0.8.0, which selected GPUs by their exact memory, and ignored MIG mode, shared devices
-	// and shared counters.
-	IsOldRelease bool
 }
 
 // Obstacle reports whether a Pod that requests the given GPU resource would fail on a node for a reason other than the
@@ -92,8 +89,8 @@ func (h Hardware) Allows(node *corev1.Node) bool {
 // FindsGPUs reports whether any node that matches the user's flags offers GPUs.
 func (h Hardware) FindsGPUs(nodes []corev1.Node) bool { return len(h.offers(nodes)) > 0 }
 
-// FindsObstacle reports whether any GPU node that matches the user's flags is affected by one of the Obstacles.
-func (h Hardware) FindsObstacle(nodes []corev1.Node) bool {
+// findsObstacle reports whether any GPU node that matches the user's flags is affected by one of the Obstacles.
+func (h Hardware) findsObstacle(nodes []corev1.Node) bool {
 	return slices.ContainsFunc(h.offers(nodes), func(o offer) bool { return h.avoids(o.resource, o.node) })
 }
 

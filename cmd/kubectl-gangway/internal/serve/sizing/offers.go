@@ -116,8 +116,7 @@ func (h Hardware) pluginOffers(nodes []corev1.Node) (offers []offer) {
 		node := &nodes[i]
 		for name, units := range node.Status.Allocatable {
 			if vendor := VendorOf(name); vendor != "" && vendor == cmp.Or(h.Resource, vendor) && units.Sign() > 0 && h.selects(node) {
-				isInMIGMode := IsInMIGMode(name, node) && !h.Earlier.IsOldRelease
-				offers = append(offers, offer{node: node, real: node, resource: name, gpu: gpulabels.OfNode(name, node), isInMIGMode: isInMIGMode})
+				offers = append(offers, offer{node: node, real: node, resource: name, gpu: gpulabels.OfNode(name, node), isInMIGMode: IsInMIGMode(name, node)})
 			}
 		}
 	}
@@ -168,9 +167,7 @@ func (h Hardware) usableDevices(class string) map[string][]*dra.Device {
 func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*dra.Device) (offers []offer) {
 	for _, d := range sortedByMemory(all) {
 		o := offer{real: node, resource: NVIDIA, gpu: gpuOf(d), deviceType: deviceType{class: class, product: d.Product(), profile: d.Profile()}}
-		if !h.Earlier.IsOldRelease {
-			o.isShared, o.isInMIGMode = d.IsShared(), h.IsDeviceInMIGMode(d, node)
-		}
+		o.isShared, o.isInMIGMode = d.IsShared(), h.IsDeviceInMIGMode(d, node)
 		i := slices.IndexFunc(offers, func(known offer) bool {
 			return known.deviceType == o.deviceType && known.isInMIGMode == o.isInMIGMode && hasSameMemory(known.gpu, o.gpu)
 		})
@@ -180,22 +177,13 @@ func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*dra.De
 		offers[i].devices = append(offers[i].devices, d)
 	}
 	for i, o := range offers {
-		offers[i].node = asDevicePluginNode(node, o.devices[0], len(h.pack(o.devices, nil)))
+		offers[i].node = asDevicePluginNode(node, o.devices[0], len(h.Devices.Pack(o.devices, nil)))
 	}
 	return offers
 }
 
 func sortedByMemory(all []*dra.Device) []*dra.Device {
 	return slices.SortedStableFunc(slices.Values(all), func(a, b *dra.Device) int { return cmp.Compare(a.Memory(), b.Memory()) })
-}
-
-// pack returns a subset of the candidates that can be allocated at the same time as each other and as the held devices.
-// With dynamic MIG, the driver lists every possible slice, so devices overlap.
-func (h Hardware) pack(candidates, held []*dra.Device) []*dra.Device {
-	if h.Earlier.IsOldRelease {
-		return candidates
-	}
-	return h.Devices.Pack(candidates, held)
 }
 
 // hasSameMemory reports whether two GPUs have nearly the same memory. GPUs of one product differ slightly, depending on their firmware

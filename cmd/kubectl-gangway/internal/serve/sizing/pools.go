@@ -81,7 +81,7 @@ func FitNodes(m *model.Model, nodes []corev1.Node, h Hardware, constraints Const
 	for {
 		l, terms, err := newNodeFinder(m, nodes, h).chooseLayoutInQueue(m, constraints)
 		canRun := err == nil && !l.Pool.IsAssumed && !l.Pool.LacksKernels && l.FitsRequest(m, cmp.Or(constraints.Context, leastContext))
-		if canRun || !h.FindsObstacle(nodes) {
+		if canRun || !h.findsObstacle(nodes) {
 			return l, terms, err
 		}
 		h.Obstacles = h.Obstacles[:len(h.Obstacles)-1]
@@ -280,7 +280,7 @@ func (f nodeFinder) take(k *nodeKind, taken map[string][]*dra.Device) (open []in
 		return k.gpusOfNodes(acceptsPods)
 	}
 	for _, node := range k.nodes {
-		if packed := f.pack(k.devices[node.Name], taken[node.Name]); acceptsPods(node) && len(packed) > 0 {
+		if packed := f.Devices.Pack(k.devices[node.Name], taken[node.Name]); acceptsPods(node) && len(packed) > 0 {
 			open, taken[node.Name] = append(open, len(packed)), append(taken[node.Name], packed...)
 		}
 	}

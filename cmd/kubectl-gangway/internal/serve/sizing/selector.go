@@ -70,7 +70,7 @@ func (f nodeFinder) withoutWorse(term gpulabels.Term, k *nodeKind, isWorse func(
 		case !offers || !f.selects(node) || !term.Admits(node):
 		case isWorse(gpulabels.OfNode(k.resource, node)):
 			term = k.excluding(node, term, k.traitsOf(node))
-		case IsInMIGMode(k.resource, node) && !f.Earlier.IsOldRelease:
+		case IsInMIGMode(k.resource, node):
 			term = k.excluding(node, term, []string{gpulabels.MIGConfig})
 		case f.avoids(k.resource, node):
 			term = k.excluding(node, term, slices.Concat(gpulabels.DriverLabels, nodedistro.PoolLabels, k.traitsOf(node)))
