@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"net"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,6 +26,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/valkeyacl"
 	"github.com/gangway-serving/gangway/gateway/internal/workqueues"
+	"github.com/gangway-serving/gangway/internal/textfile"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -85,9 +85,9 @@ func (d dataPlane) addValkeyUser(secret *corev1.Secret) {
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, annotationStoreUser, valkeyacl.Name(gateway))
 }
 
-// passwordIn returns the password in a Secret without leading or trailing line breaks, which proxy Pods ignore too.
+// passwordIn returns the password in a Secret as proxy Pods read it.
 func passwordIn(secret *corev1.Secret) string {
-	return strings.Trim(string(secret.Data[corev1.BasicAuthPasswordKey]), "\r\n")
+	return textfile.Password(secret.Data[corev1.BasicAuthPasswordKey])
 }
 
 // valkeyReconciler maintains the built-in Valkey's Secret and users, as long as its Service exists. It runs only on the

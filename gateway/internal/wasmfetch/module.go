@@ -19,6 +19,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/textfile"
 	"github.com/gangway-serving/gangway/internal/wasm"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 )
@@ -130,9 +131,9 @@ func readConfigMap(_ context.Context, r Request) ([]byte, error) {
 	return []byte(text), nil // kubectl stores a file in Data rather than BinaryData if it happens to be valid UTF-8.
 }
 
-// decode decodes base64 leniently, ignoring the whitespace, padding and byte order mark that tools and editors leave.
+// decode decodes base64 with or without padding. It ignores white space, which YAML puts where it folds long lines.
 func decode(text string) ([]byte, error) {
-	text = strings.Join(strings.Fields(strings.TrimPrefix(text, "\ufeff")), "")
+	text = strings.Join(strings.Fields(textfile.Value([]byte(text))), "")
 	file, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))
 	if err != nil {
 		return nil, fmt.Errorf("%w; use the output of base64 for the file", err)

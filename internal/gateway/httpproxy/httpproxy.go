@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // Settings holds the values of the HTTP proxy flags. Secret and ConfigMap name objects in the control plane's
@@ -113,14 +114,13 @@ func (s *Settings) Read(namespace string, secret *corev1.Secret, configMap *core
 	return p
 }
 
-// loginIn returns the proxy credentials in a Secret, or "" if they are missing or invalid. It strips trailing line
-// breaks, which values that were created from a file usually have.
+// loginIn returns the proxy credentials in a Secret, or "" if they are missing or invalid.
 func loginIn(secret *corev1.Secret) egress.Login {
 	if secret == nil {
 		return ""
 	}
-	user := strings.TrimRight(string(secret.Data[corev1.BasicAuthUsernameKey]), "\r\n")
-	password := strings.TrimRight(string(secret.Data[corev1.BasicAuthPasswordKey]), "\r\n")
+	user := textfile.Password(secret.Data[corev1.BasicAuthUsernameKey])
+	password := textfile.Password(secret.Data[corev1.BasicAuthPasswordKey])
 	if user == "" || password == "" || strings.Contains(user, ":") {
 		return ""
 	}
@@ -148,12 +148,10 @@ func authoritiesIn(configMap *corev1.ConfigMap) string {
 	return all.String()
 }
 
-// certificatesIn parses the certificates in a file. Besides plain PEM, it accepts the formats that Windows exports:
-// DER, and PEM with a byte order mark.
+// certificatesIn parses the certificates in a PEM file, or in a DER file, which Windows exports by default.
 func certificatesIn(file []byte) []*x509.Certificate {
 	all, _ := x509.ParseCertificates(file) // This parses DER, and fails for PEM.
-	file = []byte(strings.ReplaceAll(string(file), "\ufeff", ""))
-	for block, rest := pem.Decode(file); block != nil; block, rest = pem.Decode(rest) {
+	for block, rest := pem.Decode(textfile.PEM(file)); block != nil; block, rest = pem.Decode(rest) {
 		if certificate, err := x509.ParseCertificate(block.Bytes); err == nil {
 			all = append(all, certificate)
 		}

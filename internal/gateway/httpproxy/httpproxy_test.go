@@ -44,6 +44,7 @@ func TestLogin(t *testing.T) {
 	s := Settings{Secret: "login"}
 	for _, tc := range []struct{ user, password, want string }{
 		{`CORP\gangway` + "\n", " a:b@ \r\n", `CORP\gangway: a:b@ `},
+		{"\ufeffa\r\n", "\xff\xfeb\x00\r\x00\n\x00", "a:b"},
 		{"gangway", "", ""},
 		{"", "a", ""},
 		{"a:b", "c", ""},
@@ -69,6 +70,7 @@ func TestAuthoritiesAsPeopleSaveThem(t *testing.T) {
 	}{
 		"two files":    {&corev1.ConfigMap{Data: map[string]string{"a.pem": strings.TrimSpace(text), "ca-bundle.crt": "# root\n" + text}}, text + text},
 		"from Windows": {&corev1.ConfigMap{Data: map[string]string{"a": "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n")}}, text},
+		"UTF-16":       {&corev1.ConfigMap{BinaryData: map[string][]byte{"a": []byte("\xfe\xff" + strings.ReplaceAll(text, "", "\x00")[:2*len(text)])}}, text},
 		"DER":          {&corev1.ConfigMap{BinaryData: map[string][]byte{"a.cer": ca.Certificate.Raw}}, text},
 		"with its key": {&corev1.ConfigMap{Data: map[string]string{"a": key + text}}, text},
 		"only a key":   {&corev1.ConfigMap{Data: map[string]string{"a": key}}, ""},

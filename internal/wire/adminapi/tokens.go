@@ -5,8 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 const minTokenLength = 16
@@ -17,12 +16,8 @@ func ReadTokens(file string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Windows programs often write a byte order mark or use UTF-16.
-	if text, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), text); err != nil {
-		return nil, fmt.Errorf("decode %s: %w", file, err)
-	}
 	var tokens []string
-	for i, line := range strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), "\n") {
+	for i, line := range strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(textfile.Decode(text))), "\n") {
 		token := strings.TrimSpace(line)
 		if token == "" || token[0] == '#' {
 			continue

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
+	"github.com/gangway-serving/gangway/internal/textfile"
 	"github.com/gangway-serving/gangway/internal/wire/otlpsettings"
 )
 
@@ -97,7 +98,7 @@ func (d *Destination) SetHeaders(data map[string][]byte) {
 	}
 	headers := http.Header{}
 	for _, name := range slices.Sorted(maps.Keys(data)) {
-		value := strings.TrimSpace(strings.TrimPrefix(string(data[name]), "\ufeff"))
+		value := textfile.Value(data[name])
 		isPrintable := !strings.ContainsFunc(value, func(r rune) bool { return r < ' ' || r > '~' })
 		if !httpguts.ValidHeaderFieldName(name) || !isPrintable {
 			d.SecretProblem = fmt.Sprintf("the key %q in %s is not a valid header; its value must be one line of ASCII text", name, SecretParameter)

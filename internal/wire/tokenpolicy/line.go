@@ -11,9 +11,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
+	"github.com/gangway-serving/gangway/internal/textfile"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
@@ -199,11 +197,9 @@ func (k Key) ExpiresBefore(t time.Time) bool {
 	return !k.Expires.IsZero() && (t.IsZero() || k.Expires.Before(t))
 }
 
-// Lines splits a Secret's entry into trimmed, non-blank lines. It accepts the byte order marks, UTF-16 and line endings
-// that editors and shells can produce.
+// Lines splits a Secret's entry into trimmed, non-blank lines.
 func Lines(entry []byte) (all []string) {
-	text, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), entry) // Invalid characters are replaced.
-	for line := range strings.FieldsFuncSeq(string(text), func(r rune) bool { return r == '\n' || r == '\r' }) {
+	for line := range strings.FieldsFuncSeq(string(textfile.Decode(entry)), func(r rune) bool { return r == '\n' || r == '\r' }) {
 		trimmed := strings.TrimSpace(line)
 		if trimmed != "" {
 			all = append(all, trimmed)

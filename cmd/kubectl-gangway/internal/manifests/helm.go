@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 const chartFile = "Chart.yaml"
@@ -44,5 +46,5 @@ func isTemplate(file string) bool {
 		return false
 	}
 	data, _ := os.ReadFile(file) // The decoder reports an unreadable file.
-	return bytes.Contains(data, []byte("{{"))
+	return bytes.Contains(textfile.Decode(data), []byte("{{"))
 }

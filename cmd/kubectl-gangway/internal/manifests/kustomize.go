@@ -18,6 +18,8 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 const kustomizeGroup = "kustomize.config.k8s.io"
@@ -144,7 +146,7 @@ func (f *localFiles) ReadFile(path string) ([]byte, error) {
 	if isKustomization {
 		f.kustomizations = append(f.kustomizations, filepath.Dir(path))
 	}
-	if f.remote = cmp.Or(f.remote, remoteInFile(data, isKustomization)); f.remote != "" {
+	if f.remote = cmp.Or(f.remote, remoteInFile(textfile.Decode(data), isKustomization)); f.remote != "" {
 		return nil, fmt.Errorf("%s is remote", f.remote)
 	}
 	return data, nil

@@ -20,6 +20,7 @@ func TestKustomizationDownloadsNothing(t *testing.T) {
 	const plugin = "{apiVersion: builtin, kind: PatchTransformer, metadata: {name: p}, path: 'URL'}"
 	for kustomization, isRemote := range map[string]bool{
 		"resources: ['URL']":                                     true,
+		"resources: [windows]":                                   true,
 		"resources: [base]":                                      true,
 		"components: ['URL']":                                    true,
 		"patches: [{path: 'URL'}]":                               true,
@@ -32,16 +33,21 @@ func TestKustomizationDownloadsNothing(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		for name, text := range map[string]string{
-			"kustomization.yaml":      kustomization,
-			"base/kustomization.yaml": "resources: ['URL']",
-			"plugin.yaml":             plugin,
-			"map.yaml":                "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {path: 'URL'}}",
+			"kustomization.yaml":         kustomization,
+			"base/kustomization.yaml":    "resources: ['URL']",
+			"windows/kustomization.yaml": "resources: ['URL']",
+			"plugin.yaml":                plugin,
+			"map.yaml":                   "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {path: 'URL'}}",
 		} {
 			file := filepath.Join(dir, name)
 			if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 				t.Fatal(err)
 			}
-			if err := os.WriteFile(file, []byte(strings.ReplaceAll(text, "URL", server.URL+"/org/repo")), 0o644); err != nil {
+			text = strings.ReplaceAll(text, "URL", server.URL+"/org/repo")
+			if strings.HasPrefix(name, "windows") {
+				text = "\xfe\xff" + strings.ReplaceAll(text+"\r\n\r", "", "\x00") + "\n" // UTF-16
+			}
+			if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -3,7 +3,9 @@
 package manifests
 
 import (
+	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -11,10 +13,10 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/resource"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // ReadInput returns the objects that the -f and -k flags select, and the directories of the kustomizations that it built for -f.
@@ -39,8 +41,7 @@ func readArgument(name string, recursive bool, stdin io.Reader) (all []*unstruct
 	info, statErr := os.Stat(name)
 	switch {
 	case name == "-":
-		// Windows PowerShell writes UTF-16, which kubectl also accepts.
-		all, err = decode(newBuilder().Stream(transform.NewReader(stdin, unicode.BOMOverride(transform.Nop)), "standard input"))
+		all, err = readStdin(stdin)
 	case statErr != nil:
 		if matches, _ := filepath.Glob(name); len(matches) > 0 && !slices.Contains(matches, name) {
 			return ReadInput(resource.FilenameOptions{Filenames: matches, Recursive: recursive}, stdin)
@@ -102,6 +103,14 @@ func walk(dir string, recursive bool) (files, roots []string, _ error) {
 		return nil
 	})
 	return files, roots, err
+}
+
+func readStdin(stdin io.Reader) ([]*unstructured.Unstructured, error) {
+	data, err := io.ReadAll(stdin)
+	if err != nil {
+		return nil, fmt.Errorf("read standard input: %w", err)
+	}
+	return decode(newBuilder().Stream(bytes.NewReader(textfile.Decode(data)), "standard input"))
 }
 
 func readFile(file string) ([]*unstructured.Unstructured, error) {

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/x509"
@@ -18,6 +19,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 const defaultBundleKey = "ca.crt"
@@ -78,7 +80,7 @@ func (r *runner) readNetwork(ctx context.Context) error {
 		ofSecret := string(secret.Data[manifest.ProxyVariable])
 		n.SecretHasProxy, r.network.Proxy = ofSecret != "", cmp.Or(ofSecret, n.Proxy)
 		n.IsSecretUnread, n.HasEscapedLogin = err != nil, strings.Contains(ofSecret, "%")
-		n.BucketEndpoint = strings.TrimSpace(string(secret.Data[manifest.EndpointVariable]))
+		n.BucketEndpoint = textfile.Value(secret.Data[manifest.EndpointVariable])
 	}
 	if n.Bundle == "" {
 		return nil
@@ -100,7 +102,7 @@ func (r *runner) readBundle(ctx context.Context, c client.Reader, name client.Ob
 		n.BundleKey = cmp.Or(n.BundleKey, keys[0])
 	}
 	n.BundleKey = cmp.Or(n.BundleKey, defaultBundleKey)
-	r.network.Authorities = files[n.BundleKey]
+	r.network.Authorities = textfile.PEM(files[n.BundleKey])
 
 	switch {
 	case apierrors.IsNotFound(err):
@@ -110,8 +112,9 @@ func (r *runner) readBundle(ctx context.Context, c client.Reader, name client.Ob
 		return ifAllowed("the ConfigMap", err)
 	case !slices.Contains(keys, n.BundleKey):
 		r.network.missing = fmt.Sprintf("the ConfigMap %q has no key %q, only %q: specify a key, as in --ca-bundle=%[1]s/KEY", name.Name, n.BundleKey, keys)
-	case !x509.NewCertPool().AppendCertsFromPEM(r.network.Authorities):
-		r.network.missing = fmt.Sprintf("the key %q of the ConfigMap %q does not contain a PEM certificate: convert the file with openssl x509 -in FILE -out ca.crt",
+	// The Pods mount the file unchanged, and OpenSSL cannot read UTF-16.
+	case !x509.NewCertPool().AppendCertsFromPEM(r.network.Authorities), !bytes.Contains(files[n.BundleKey], []byte("-----BEGIN")):
+		r.network.missing = fmt.Sprintf("the key %q of the ConfigMap %q does not contain a PEM certificate in UTF-8: save the file as UTF-8, or convert it with openssl x509 -in FILE -out ca.crt",
 			n.BundleKey, name.Name)
 	}
 	if r.network.missing != "" && !r.dryRun {

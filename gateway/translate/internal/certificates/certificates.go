@@ -10,6 +10,8 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // AuthoritiesKey is the key under which a ConfigMap or Secret stores CA certificates.
@@ -38,7 +40,7 @@ func ReadKeyPair(secret *corev1.Secret, use Use, envoy bool) KeyPair {
 	if secret == nil {
 		return KeyPair{Problem: "does not exist"}
 	}
-	chain, key := secret.Data[corev1.TLSCertKey], secret.Data[corev1.TLSPrivateKeyKey]
+	chain, key := textfile.PEM(secret.Data[corev1.TLSCertKey]), textfile.PEM(secret.Data[corev1.TLSPrivateKeyKey])
 	pair, err := tls.X509KeyPair(chain, key)
 	if err == nil && envoy {
 		if err := checkForEnvoy(&pair, use); err != nil {
@@ -52,11 +54,19 @@ func ReadKeyPair(secret *corev1.Secret, use Use, envoy bool) KeyPair {
 	return KeyPair{Chain: chain, Key: key}
 }
 
+// AuthoritiesIn returns the bundle of CA certificates in a ConfigMap. kubectl stores a UTF-16 file in BinaryData.
+func AuthoritiesIn(c *corev1.ConfigMap) []byte {
+	if file, isBinary := c.BinaryData[AuthoritiesKey]; isBinary {
+		return file
+	}
+	return []byte(c.Data[AuthoritiesKey])
+}
+
 // ReadAuthorities validates a PEM bundle of CA certificates, and returns the certificates without any text between
 // them. Proxy Pods would reject a bundle with any other content.
 func ReadAuthorities(data []byte, envoy bool) ([]byte, error) {
 	var certificates []byte
-	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
+	for block, rest := pem.Decode(textfile.PEM(data)); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != "CERTIFICATE" {
 			return nil, fmt.Errorf("it contains a %s", block.Type)
 		}

@@ -80,7 +80,7 @@ func (r reader) authoritiesIn(object objectindex.Ref) (data []byte, exists bool)
 			return s.Data[certificates.AuthoritiesKey], true
 		}
 	} else if c := r.cluster.ConfigMaps.Get(object.NamespacedName); c != nil {
-		return []byte(c.Data[certificates.AuthoritiesKey]), true
+		return certificates.AuthoritiesIn(c), true
 	}
 	return nil, false
 }

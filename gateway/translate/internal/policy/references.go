@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/objectindex"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // ReasonInvalidCredential is the reason in a policy's ResolvedRefs condition if the Secret with its credential is
@@ -20,8 +21,7 @@ const maxCredential = 16 << 10
 // ReadCredential converts a value from a Secret to a credential that is valid in an HTTP header, or describes what is
 // wrong with the value.
 func ReadCredential(value []byte) (credential, problem string) {
-	// Editors add a line ending, and some also add a byte order mark.
-	credential = strings.TrimSpace(strings.TrimPrefix(string(value), "\uFEFF"))
+	credential = textfile.Value(value)
 	switch {
 	case credential == "":
 		return "", "is missing or empty; add it"
@@ -37,7 +37,7 @@ func Authorities(c *objectindex.Cluster, name types.NamespacedName, envoy bool) 
 	if configMap == nil {
 		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef, "ConfigMap %s does not exist", name.Name)
 	}
-	pem, err := certificates.ReadAuthorities([]byte(configMap.Data[certificates.AuthoritiesKey]), envoy)
+	pem, err := certificates.ReadAuthorities(certificates.AuthoritiesIn(configMap), envoy)
 	if err != nil {
 		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef,
 			"ConfigMap %s must contain CA certificates in %s: %s", name.Name, certificates.AuthoritiesKey, err)

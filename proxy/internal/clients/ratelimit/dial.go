@@ -11,10 +11,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/gomodule/redigo/redis"
 
+	"github.com/gangway-serving/gangway/internal/textfile"
 	"github.com/gangway-serving/gangway/internal/wire/valkeyurl"
 )
 
@@ -52,7 +52,7 @@ func (d dialer) tlsConfig(address string) (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: d.serverName(address), GetClientCertificate: d.clientCertificate}
 	if authorities != "" {
 		config.RootCAs = x509.NewCertPool()
-		found := config.RootCAs.AppendCertsFromPEM([]byte(authorities))
+		found := config.RootCAs.AppendCertsFromPEM(textfile.PEM([]byte(authorities)))
 		if !found {
 			return nil, errInvalidAuthority
 		}
@@ -87,7 +87,7 @@ func (d dialer) clientCertificate(request *tls.CertificateRequestInfo) (*tls.Cer
 	if err := errors.Join(chainErr, keyErr); err != nil || key == "" {
 		return &tls.Certificate{}, err
 	}
-	pair, err := tls.X509KeyPair([]byte(chain), []byte(key))
+	pair, err := tls.X509KeyPair(textfile.PEM([]byte(chain)), []byte(key))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errInvalidKeyPair, err)
 	}
@@ -108,5 +108,5 @@ func (d dialer) credential(name string) (string, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
 	}
-	return strings.Trim(string(text), "\uFEFF\r\n"), err
+	return textfile.Password(text), err
 }

@@ -8,6 +8,8 @@ import (
 	"os"
 	"slices"
 	"testing"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // ReadTrace returns the calls in a Mooncake trace file. It treats the trace as the traffic of 8 servers, and scales its
@@ -18,7 +20,7 @@ func ReadTrace(t testing.TB, file string, servers int) (calls []Call) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for lines := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(data, []byte("\ufeff")))); lines.More(); {
+	for lines := json.NewDecoder(bytes.NewReader(textfile.Decode(data))); lines.More(); {
 		var c Call
 		if err := lines.Decode(&c); err != nil || len(c.Blocks) == 0 {
 			t.Fatalf("%s: request %d needs timestamp, output_length and hash_ids: %v", file, len(calls)+1, err)

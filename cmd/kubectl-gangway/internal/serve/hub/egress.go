@@ -50,7 +50,7 @@ func (e FallbackEgress) Transport() http.RoundTripper {
 // parseProxy parses a proxy URL as leniently as the Pods' download does. It accepts surrounding quotes, a trailing
 // newline from a file, and a password with unescaped special characters.
 func parseProxy(text string) *url.URL {
-	scheme, rest, hasScheme := strings.Cut(strings.Trim(text, " \t\r\n\"'\ufeff"), "://")
+	scheme, rest, hasScheme := strings.Cut(unquote(text), "://")
 	if !hasScheme {
 		scheme, rest = "http", scheme
 	}

@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // maxFileBytes limits the size of a metadata file in a local directory. The largest real files are the weight indexes
@@ -105,7 +107,7 @@ func (f folder) readConfig(r *Repository) (err error) {
 func (f folder) readTemplate(r *Repository) error {
 	if r.Has(TemplateFile) {
 		text, err := f.read(TemplateFile)
-		r.ChatTemplate = string(asUTF8(text))
+		r.ChatTemplate = string(textfile.Decode(text))
 		return err
 	}
 	i := slices.IndexFunc(filesWithTemplate, r.Has)
@@ -154,7 +156,7 @@ func (f folder) readObject(file string) (gjson.Result, error) {
 		err = errors.New("not a JSON object")
 	}
 	if err != nil {
-		return gjson.Result{}, fmt.Errorf("%q is %w: correct it, or copy it from your model again; JSON does not allow comments, single quotes, or trailing commas",
+		return gjson.Result{}, fmt.Errorf("%q is %w: correct it, or copy it from your model again; save it as UTF-8; JSON does not allow comments, single quotes, or trailing commas",
 			filepath.Join(string(f), file), err)
 	}
 	return object, nil

@@ -30,7 +30,6 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 	for name, e := range map[string]encoding.Encoding{
 		"UTF-8": unicode.UTF8, "UTF-8 with a mark": unicode.UTF8BOM,
 		"UTF-16 of PowerShell": unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "UTF-16BE": unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
-		"UTF-16LE without a mark": unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "UTF-16BE without a mark": unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
 	} {
 		savedConfig, _ := e.NewEncoder().String(config)
 		savedTemplate, _ := e.NewEncoder().String(template)
@@ -42,6 +41,7 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                     "not valid JSON (line 1)",
 		"{\n\"a\": 1,\n}":      "not valid JSON (line 3)",
+		"{\x00}\x00":           "not valid JSON (line 1)",
 		"{'a': True}":          "not valid JSON (line 1)",
 		"<!doctype html>\x1b[": "not valid JSON (line 1)",
 		"[1]":                  "not a JSON object",

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"golang.org/x/net/http/httpguts"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 const (
@@ -66,8 +68,11 @@ func userToken() string {
 		saved, _ := os.ReadFile(cmp.Or(os.Getenv("HF_TOKEN_PATH"), filepath.Join(folder, "token"))) // Most users do not have this file.
 		token = string(saved)
 	}
-	return strings.Trim(token, " \t\r\n\"'\ufeff")
+	return unquote(token)
 }
+
+// unquote returns a setting that may have come from a file, without the quotes that echo writes on Windows.
+func unquote(setting string) string { return strings.Trim(textfile.Value([]byte(setting)), ` "'`) }
 
 // Endpoint returns the Hub's URL without its username and password.
 func (h *Hub) Endpoint() string { return h.endpoint.String() }

@@ -74,9 +74,9 @@ func TestNames(t *testing.T) {
 	}
 }
 
-func TestSavedToken(t *testing.T) {
+func TestATokenThatPowerShellSaved(t *testing.T) {
 	hubAt(t, "", "")
-	if err := os.WriteFile(os.Getenv("HF_TOKEN_PATH"), []byte(token+"\n"), 0o600); err != nil {
+	if err := os.WriteFile(os.Getenv("HF_TOKEN_PATH"), []byte("\xfe\xff"+strings.ReplaceAll(token+"\r", "", "\x00")+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	h, err := FromEnvironment()

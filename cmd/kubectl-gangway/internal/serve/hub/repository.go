@@ -9,6 +9,8 @@ import (
 	"regexp"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/textfile"
 )
 
 // Repository holds the metadata of one commit of a model's repository.
@@ -168,7 +170,7 @@ func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
 	}
 	if r.Has(TemplateFile) {
 		text, _, err := h.get(ctx, r.pathOf(TemplateFile), "")
-		r.ChatTemplate = string(asUTF8(text))
+		r.ChatTemplate = string(textfile.Decode(text))
 		return inFile(TemplateFile, err)
 	}
 	for _, file := range filesWithTemplate {
