@@ -6,8 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -83,7 +82,8 @@ func TestRequestIDReachesServerAndClient(t *testing.T) {
 	d := start(t, trusted{})
 	d.apply(t, httpGateway, echoService(t, "llm"), route("llm", to("llm")+", matches: [{path: {value: /v1}}]"))
 	r := d.await(t, request{url: base + "/v1"}, http.StatusOK)
-	if id := r.received.Header.Get("X-Request-Id"); uuid.Validate(id) != nil || r.header.Get("X-Request-Id") != id {
+	id := r.received.Header.Get("X-Request-Id")
+	if _, err := uuid.Parse(id); err != nil || r.header.Get("X-Request-Id") != id {
 		t.Errorf("the server got the ID %q and the client %q, want the same UUID", id, r.header.Get("X-Request-Id"))
 	}
 	for _, id := range []string{"my-request", "0195f3a2-7c1e-7b3d-9a4f-5e6d7c8b9a01", "0195f3a2-7c1e-bb3d-9a4f-5e6d7c8b9a01"} {

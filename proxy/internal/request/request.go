@@ -14,8 +14,7 @@ import (
 	"context"
 	"net/http"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
@@ -214,7 +213,7 @@ func (req *Request) Begin(r *http.Request) {
 		Method: r.Method, Host: r.Host, Path: PathOf(r.URL), Protocol: r.Proto, UserAgent: r.UserAgent(),
 	}
 	if req.Log.RequestID == "" {
-		req.Log.RequestID = uuid.NewString()
+		req.Log.RequestID = uuid.NewV4().String()
 	}
 }
 
