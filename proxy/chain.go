@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/endpointpicker"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/fallback"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/hashkey"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware/jsoncheck"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/keepalive"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/memoryaccount"
 	"github.com/gangway-serving/gangway/proxy/internal/middleware/metering"
@@ -57,6 +58,7 @@ func (p *Proxy) newChain() middleware.Chain {
 		{Middleware: modelaccess.New(p.policies, p.catalog), For: middleware.Forwarded | middleware.Local},
 		{Middleware: middleware.Func(memoryaccount.Middleware), For: middleware.All},
 		{Middleware: wasmplugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: middleware.All, Filter: knownfilters.Wasm},
+		{Middleware: middleware.Func(jsoncheck.Middleware), For: middleware.Balanced}, // Plugins can change the body, and all limits depend on it.
 
 		// Model selection. A request that moves to another model restarts at the first middleware, under that model's
 		// route.

@@ -83,8 +83,8 @@ func TestTheFallbackOfAPairGetsTheBodyOfTheClient(t *testing.T) {
 func TestUnusualBodiesPassThroughAPair(t *testing.T) {
 	bothProtocols(t, func(t *testing.T, engine roleEngine) {
 		b := newRoles(t, engine, "pa1 da1")
-		const start = "\ufeff\r\n{ \"max_tokens\" : 500 ,\t\"prompt\":\"}\", \"max_tokens\":9\n"
-		for encoding, body := range map[string]string{"identity": start + "} \n", "gzip": zip(start + "} \n")} {
+		const start = "\r\n{ \"max_tokens\" : 500 ,\t\"prompt\":\"}\", \"max_tokens\":9\n"
+		for encoding, body := range map[string]string{"identity": "\ufeff" + start + "} \n", "gzip": zip(start + "} \n")} {
 			b.post(http.StatusOK, "completions", body, "Content-Encoding: "+encoding)
 			if decode := b.take("pd")[1]; !strings.HasPrefix(decode.body, start+",") || decode.request.Header.Get("Content-Encoding") == "gzip" {
 				t.Errorf("with %s, decode got %q and %v", encoding, decode.body, decode.request.Header)

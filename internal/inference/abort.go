@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // This file detects aborted responses. An engine that aborts a response ends it like a complete response, with status 200.
@@ -31,7 +33,7 @@ func (o *Operation) MayShowAbort(event []byte) bool {
 // choices.
 func (o *Operation) ShowsAbort(data []byte) bool {
 	if o.Stores {
-		return o.MayShowAbort(data) && gjson.GetBytes(data, "response.status").Str == "cancelled"
+		return o.MayShowAbort(data) && pythonjson.Get(data, "response.status").Str == "cancelled"
 	}
 	return o.Dialect == OpenAI && hasAbortReason(data)
 }
@@ -45,7 +47,7 @@ func (o *Operation) LacksStopReason(events []byte) bool {
 // IsAbortedWhole reports whether the complete body of a non-streaming response shows that vLLM aborted it.
 func (o *Operation) IsAbortedWhole(response []byte) bool {
 	if o.Dialect == Anthropic {
-		return gjson.GetBytes(response, "type").Str == "message" && gjson.GetBytes(response, "stop_reason").Type == gjson.Null
+		return pythonjson.Get(response, "type").Str == "message" && pythonjson.Get(response, "stop_reason").Type == gjson.Null
 	}
 	return new(AbortFinder).Find(o, response)
 }

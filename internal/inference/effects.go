@@ -34,7 +34,7 @@ func EffectsOf(p *payload.Request) Effects {
 		return RunsTools
 	}
 	effects := NoEffects
-	for key, value := range gjson.ParseBytes(p.JSON()).ForEach {
+	for key, value := range gjson.ParseBytes(p.Data).ForEach {
 		switch {
 		case isKey(key, "tools") && hasServerTool(value), isKey(key, "input") && addsServerTool(value):
 			return RunsTools

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // EventKind classifies a stream event by what it reveals about the engine's progress.
@@ -26,7 +28,7 @@ const (
 // readEvent classifies a stream event, and returns the Failure that it reports, if any. It accepts all dialects at once
 // because engines mix them: vLLM uses the same error format on all of its paths.
 func readEvent(name string, data []byte) (EventKind, *Failure) {
-	event := gjson.ParseBytes(data)
+	event := pythonjson.Parse(data)
 	kind, reported := cmp.Or(event.Get("type").Str, name), event.Get("error")
 	switch {
 	case reported.Str != "", reported.IsObject() && len(reported.Map()) > 0:
@@ -35,7 +37,7 @@ func readEvent(name string, data []byte) (EventKind, *Failure) {
 		return Failed, failure(event, event.Get("response.error"))
 	case name == "error", kind == "error", event.Get("object").Str == "error", event.Get("choices.0.finish_reason").Str == "error":
 		f := failure(event, event)
-		if !gjson.ValidBytes(data) {
+		if !pythonjson.Valid(data) {
 			f.Message = string(data)
 		}
 		return Failed, f
@@ -52,7 +54,7 @@ func readEvent(name string, data []byte) (EventKind, *Failure) {
 // ReadEvent classifies a stream event, and returns the Failure that it reports, if any.
 func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	kind, f := readEvent(name, data)
-	if f != nil && o.bareErrorIsBadRequest && gjson.GetBytes(data, "error.@keys").Raw == `["message"]` {
+	if f != nil && o.bareErrorIsBadRequest && pythonjson.Get(data, "error.@keys").Raw == `["message"]` {
 		f.Status = http.StatusBadRequest
 	}
 	return kind, f

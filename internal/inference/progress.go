@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // maxIdentity limits the combined length, in bytes, of the response ID and model name that a Progress keeps.
@@ -43,17 +45,17 @@ func (p *Progress) Note(lines []byte) {
 	case string(data) == "[DONE]", bytes.HasPrefix(data, []byte(`{"error":{`)), bytes.HasPrefix(data, []byte(`{"error":"`)):
 		p.ended = true
 	case p.Operation.Dialect == Ollama:
-		p.ended = gjson.GetBytes(data, "done").Bool()
+		p.ended = pythonjson.Get(data, "done").Bool()
 	case p.Operation.Dialect == Anthropic:
-		p.ended = lastTypes[gjson.GetBytes(data, "type").Str]
+		p.ended = lastTypes[pythonjson.Get(data, "type").Str]
 	case p.isOfResponses():
-		p.ended = lastTypes[gjson.GetBytes(data, "type").Str]
-		if number := gjson.GetBytes(data, "sequence_number"); number.Type == gjson.Number {
+		p.ended = lastTypes[pythonjson.Get(data, "type").Str]
+		if number := pythonjson.Get(data, "sequence_number"); number.Type == gjson.Number {
 			p.nextNumber = number.Int() + 1
 		}
 		p.noteResponse(lines)
 	case p.EndsWithConnection:
-		choice := gjson.GetBytes(data, "choices.0")
+		choice := pythonjson.Get(data, "choices.0")
 		p.lacksFinish = choice.Exists() && choice.Get("finish_reason").Str == ""
 	}
 }
@@ -90,9 +92,9 @@ func (p *Progress) noteResponse(lines []byte) {
 		return
 	}
 	for line := range bytes.Lines(lines) {
-		id, model := gjson.GetBytes(dataOf(line), "response.id").Str, gjson.GetBytes(dataOf(line), "response.model").Str
+		id, model := pythonjson.Get(dataOf(line), "response.id").Str, pythonjson.Get(dataOf(line), "response.model").Str
 		if id != "" && len(id)+len(model) <= maxIdentity {
-			p.responseID, p.model, p.createdAt = id, model, gjson.GetBytes(dataOf(line), "response.created_at").Int()
+			p.responseID, p.model, p.createdAt = id, model, pythonjson.Get(dataOf(line), "response.created_at").Int()
 			return
 		}
 	}

@@ -23,8 +23,19 @@ var newClassifier = sync.OnceValues(func() (licenses.Classifier, error) {
 	// go-licenses logs a warning for each package that contains assembly.
 	klog.LogToStderr(false)
 	klog.SetOutput(io.Discard)
-	return licenses.NewClassifier()
+	known, err := licenses.NewClassifier()
+	return withMIT0{known}, err
 })
+
+// withMIT0 adds the MIT No Attribution license, which go-licenses does not know, to a Classifier.
+type withMIT0 struct{ licenses.Classifier }
+
+func (c withMIT0) Identify(file string) ([]licenses.License, error) {
+	if text, err := os.ReadFile(file); err == nil && strings.HasPrefix(string(text), "MIT No Attribution\n") {
+		return []licenses.License{{Name: "MIT-0", Type: licenses.Unencumbered}}, nil
+	}
+	return c.Classifier.Identify(file)
+}
 
 // Find returns the libraries of programs: sets of packages with the same license file. It returns an error if a library
 // may not be distributed with the programs. The platform is that of the environment, as for the go command.

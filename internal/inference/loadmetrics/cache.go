@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strconv"
 
-	"github.com/tidwall/gjson"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // PrefixCache describes an engine's KV cache, which holds its running sequences and the prefixes of earlier ones.
@@ -59,7 +59,7 @@ func vllmCache(metrics []byte) (c PrefixCache) {
 
 func sglangCache(body []byte) PrefixCache {
 	var sum float64
-	for _, size := range gjson.GetBytes(body, "loads.#.max_total_num_tokens").Array() {
+	for _, size := range pythonjson.Get(body, "loads.#.max_total_num_tokens").Array() {
 		sum += size.Float()
 	}
 	return PrefixCache{Tokens: cacheTokens(sum)}
@@ -69,5 +69,5 @@ func sglangCache(body []byte) PrefixCache {
 // whether the slots share one context, nor how much --cache-ram adds. However, each of its responses reports the cached
 // tokens, which corrects the estimate.
 func llamaCppCache(body []byte) PrefixCache {
-	return PrefixCache{Tokens: cacheTokens(gjson.GetBytes(body, "total_slots").Float() * gjson.GetBytes(body, "default_generation_settings.n_ctx").Float())}
+	return PrefixCache{Tokens: cacheTokens(pythonjson.Get(body, "total_slots").Float() * pythonjson.Get(body, "default_generation_settings.n_ctx").Float())}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -140,7 +141,7 @@ func vllmByRank(metrics []byte) map[int][]byte {
 // sglangByRank splits a response from SGLang's /v1/loads by data-parallel rank.
 func sglangByRank(body []byte) map[int][]byte {
 	parts := map[int][]byte{}
-	for _, load := range gjson.GetBytes(body, "loads").Array() {
+	for _, load := range pythonjson.Get(body, "loads").Array() {
 		if rank := load.Get("dp_rank"); rank.Type == gjson.Number {
 			parts[int(rank.Int())] = []byte(`{"loads":[` + load.Raw + `]}`)
 		}
@@ -149,7 +150,7 @@ func sglangByRank(body []byte) map[int][]byte {
 }
 
 func readSGLang(body []byte) Reading {
-	ranks := gjson.GetBytes(body, "loads").Array()
+	ranks := pythonjson.Get(body, "loads").Array()
 	sum := func(path string) (total float64) {
 		for _, rank := range ranks {
 			total += rank.Get(path).Float()
@@ -168,12 +169,12 @@ func readSGLang(body []byte) Reading {
 		// The last element of decode_moments is the total of generated tokens, excluding the first token of each
 		// response.
 		Output:       amount(sum("decode_moments.5") + sum("total_prefill_steps")),
-		CountsOutput: gjson.GetBytes(body, "loads.0.total_prefill_steps").Exists(),
+		CountsOutput: pythonjson.Get(body, "loads.0.total_prefill_steps").Exists(),
 	}
 }
 
 func readLlamaCpp(body []byte) Reading {
-	return Reading{Size: demand.Size{Slots: count(gjson.GetBytes(body, "total_slots").Float()), Origin: demand.Reported}}
+	return Reading{Size: demand.Size{Slots: count(pythonjson.Get(body, "total_slots").Float()), Origin: demand.Reported}}
 }
 
 // amount clamps a value sent by a server to a finite, non-negative number.

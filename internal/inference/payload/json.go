@@ -5,10 +5,11 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
+
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 const (
-	byteOrderMark = "\xef\xbb\xbf"
 	// longestKey is a length in bytes that exceeds the longest Field name, even with every character escaped.
 	longestKey = 160
 	// maxElements is the maximum number of offsets that Request.Elements returns.
@@ -42,7 +43,6 @@ type scanner struct {
 
 func (r *Request) scanJSON() error {
 	s := scanner{request: r, data: r.Data, context: inRequest}
-	s.word(byteOrderMark)
 	if s.peek() != '{' {
 		return s.unexpected()
 	}
@@ -91,7 +91,11 @@ func (s *scanner) value(depth int) error {
 	case 't', 'f', 'n':
 		ok = s.word("true") || s.word("false") || s.word("null")
 	default:
+		start := s.at
 		ok = s.number()
+		if !ok && pythonjson.StartsWithNonFinite(s.data[start:]) {
+			return ErrNonFinite
+		}
 	}
 	if !ok {
 		return s.unexpected()

@@ -30,6 +30,8 @@ var (
 	ErrSyntax = errors.New("the request body must be a JSON object in UTF-8, or multipart/form-data")
 	// ErrTooDeep is returned for a body that is nested more deeply than MaxDepth.
 	ErrTooDeep = fmt.Errorf("the JSON in the request must not be nested more than %d levels deep", MaxDepth)
+	// ErrNonFinite is returned for a body with one of the numbers that Python accepts although JSON does not.
+	ErrNonFinite = errors.New("the request body must be a JSON object without NaN, Infinity or -Infinity; send a finite number, or omit the field")
 	// ErrAmbiguousModel is returned for a body from which different servers could read different model names.
 	ErrAmbiguousModel = errors.New(`the request body must contain "model" only once, in lowercase and as plain text`)
 )
@@ -135,7 +137,7 @@ func (s Span) contains(other Span) bool { return s.Start <= other.Start && other
 
 // Request is a scanned request body, with the positions of its known fields.
 type Request struct {
-	// Data is the raw body. It must not be modified.
+	// Data is the raw body, without the byte order mark that can precede JSON. It must not be modified.
 	Data []byte
 	// Form is true if Data is multipart/form-data, whose values are plain text.
 	Form bool
@@ -171,13 +173,13 @@ type array struct {
 // Scan parses a request body and locates its fields. A body that is not declared as a multipart form is parsed as JSON,
 // because clients are careless about the Content-Type.
 func Scan(data []byte, contentType string) (*Request, error) {
-	const form = "multipart/form-data"
-	r := &Request{Data: data, Form: len(contentType) >= len(form) && strings.EqualFold(contentType[:len(form)], form)}
+	r := &Request{Data: data, Form: IsForm(contentType)}
 	r.Concat = slices.Concat[[]byte]
 	var err error
 	if r.Form {
 		err = r.scanForm(contentType)
 	} else {
+		r.Data = TrimMark(data)
 		err = r.scanJSON()
 	}
 	if err != nil {
@@ -185,6 +187,12 @@ func Scan(data []byte, contentType string) (*Request, error) {
 	}
 	r.Model = r.model()
 	return r, nil
+}
+
+// IsForm reports whether a Content-Type declares a multipart form.
+func IsForm(contentType string) bool {
+	const form = "multipart/form-data"
+	return len(contentType) >= len(form) && strings.EqualFold(contentType[:len(form)], form)
 }
 
 func (r *Request) model() string {
@@ -228,10 +236,6 @@ func (r *Request) setField(m Field, value Span, elements []int) {
 		r.arrays = append(slices.Clip(r.arrays), array{m, elements})
 	}
 }
-
-// JSON returns Data without the byte order mark that can precede it, which JSON parsers do not skip. Spans are
-// positions in Data, not in the result.
-func (r *Request) JSON() []byte { return bytes.TrimPrefix(r.Data, []byte(byteOrderMark)) }
 
 // Span returns the position of a field's value in Data. It is zero if the field is absent.
 func (r *Request) Span(m Field) Span { return r.spans[m] }

@@ -26,7 +26,7 @@ func nested(depth int) string {
 var objects = []example{
 	{"last", `{"messages":[{"model":"b","content":"\"model\":\"c\\"}],"n":-1.5e+3,"x":[true,null,{}],"model":"a"}`, "a", nil},
 	{"escapes", `{"m\u006fdel":"org\/\u0061"}`, "org/a", nil},
-	{"saved on Windows", byteOrderMark + "{\r\n\t\"model\" : \"a\"\r\n}\r\n", "a", nil},
+	{"saved on Windows", "\ufeff{\r\n\t\"model\" : \"a\"\r\n}\r\n", "a", nil},
 	{"no model", `{ }`, "", nil},
 	{"not a string", `{"model":["a"]}`, "", nil},
 	{"deepest", nested(MaxDepth), "a", nil},
@@ -106,10 +106,10 @@ func FuzzJSON(f *testing.F) {
 	texts := regexp.MustCompile(`(?s)"([^"\\]|\\.)*"`)
 	f.Fuzz(func(t *testing.T, data []byte) {
 		r, err := Scan(data, "")
-		data = bytes.TrimPrefix(data, []byte(byteOrderMark))
+		data = TrimMark(data)
 		var members map[string]json.RawMessage
 		valid := json.Unmarshal(data, &members) == nil && members != nil
-		if valid && errors.Is(err, ErrSyntax) || err == nil && !json.Valid(texts.ReplaceAll(data, []byte(`""`))) {
+		if valid && (errors.Is(err, ErrSyntax) || errors.Is(err, ErrNonFinite)) || err == nil && !json.Valid(texts.ReplaceAll(data, []byte(`""`))) {
 			t.Fatalf("valid is %v, but the error is %v", valid, err)
 		}
 		if !valid || err != nil {

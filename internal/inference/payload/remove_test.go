@@ -20,7 +20,7 @@ var removals = map[string]string{
 	`{"b":1.0,"x":"}","a":2,"\u0078":[]}`: `{"b":1.0,"a":2}`,
 	`{"a":{"x":1},"b":[{"x":1}],"X":"x"}`: `{"a":{"x":1},"b":[{"x":1}],"X":"x"}`,
 	`{"in":{"x":1,"a":2},"\u0069n":{"in":{"x":1}},"model":"m"}`: `{"in":{"a":2},"\u0069n":{"in":{}},"model":"m"}`,
-	"\ufeff\n{ \"x\" : 1 ,\n\"in\" : \"x\" }":                   "\ufeff\n{\"in\":\"x\"}",
+	"\ufeff\n{ \"x\" : 1 ,\n\"in\" : \"x\" }":                   "\n{\"in\":\"x\"}",
 }
 
 func TestWithout(t *testing.T) {
@@ -30,7 +30,7 @@ func TestWithout(t *testing.T) {
 			t.Fatal(err)
 		}
 		edited := r.Without(isX, isIn)
-		if got := strings.ReplaceAll(string(edited.Data), " ", ""); got != want || string(r.Data) != data {
+		if got := strings.ReplaceAll(string(edited.Data), " ", ""); got != want || string(r.Data) != strings.TrimPrefix(data, "\ufeff") {
 			t.Errorf("%s became %s, and the original %s; want %s", data, got, r.Data, want)
 		}
 		if edited.Text(Model) != r.Model || (edited == r) != (data == want) {
@@ -56,7 +56,7 @@ func FuzzWithout(f *testing.F) {
 		f.Add([]byte(data))
 	}
 	decode := func(data []byte) (object map[string]any, err error) {
-		decoder := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(data, []byte(byteOrderMark))))
+		decoder := json.NewDecoder(bytes.NewReader(TrimMark(data)))
 		decoder.UseNumber()
 		err = decoder.Decode(&object)
 		return object, err

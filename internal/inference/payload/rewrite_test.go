@@ -12,7 +12,7 @@ import (
 func FuzzRewrite(f *testing.F) {
 	deepest := strings.Repeat("[", MaxDepth-1) + strings.Repeat("]", MaxDepth-1)
 	for _, body := range []string{
-		`{}`, ` { } `, `{"max_tokens":9}`, `{"gone":1}`, `{"gone":1,"max_tokens":9}`, byteOrderMark + `{"model":"a" , "gone":{"a": 1}, "n":2}`,
+		`{}`, ` { } `, `{"max_tokens":9}`, `{"gone":1}`, `{"gone":1,"max_tokens":9}`, "\ufeff" + `{"model":"a" , "gone":{"a": 1}, "n":2}`,
 		`{"max_tokens":1,"messages":[{"content":"}"}],"MAX_TOKENS":2,"max_\u0074okens":3,"x":null}`, `{"Gone":1,"X":2,"x":[1, 2]}`,
 		`{"deep":` + deepest + `,"max_tokens":9}`,
 	} {
@@ -21,7 +21,7 @@ func FuzzRewrite(f *testing.F) {
 	f.Fuzz(func(t *testing.T, body []byte) {
 		r, err := Scan(body, "")
 		var want, got map[string]any
-		if err != nil || json.Unmarshal(r.JSON(), &want) != nil {
+		if err != nil || json.Unmarshal(r.Data, &want) != nil {
 			return
 		}
 		original, names := bytes.Clone(body), []string{"max_tokens", "gone", "x"}
@@ -32,7 +32,7 @@ func FuzzRewrite(f *testing.F) {
 			}
 		}
 		want["max_tokens"] = 7.0
-		if err := json.Unmarshal(edited.JSON(), &got); err != nil || !reflect.DeepEqual(got, want) || !bytes.Equal(body, original) {
+		if err := json.Unmarshal(edited.Data, &got); err != nil || !reflect.DeepEqual(got, want) || !bytes.Equal(body, original) {
 			t.Fatalf("%s became %s: %v", original, edited.Data, err)
 		}
 		again, err := Scan(edited.Data, "")

@@ -8,9 +8,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/responsewatch"
 	"github.com/gangway-serving/gangway/proxy/internal/requestquarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcpconn"
@@ -284,7 +283,7 @@ func (s *Server) isPaused() bool {
 	}
 	defer response.Body.Close()
 	text, _ := io.ReadAll(io.LimitReader(response.Body, maxCheckBody)) // An incomplete body counts as not paused.
-	return gjson.GetBytes(text, "is_paused").Bool()
+	return pythonjson.Get(text, "is_paused").Bool()
 }
 
 // Connected records a success for a plain TCP call whose connection the server has accepted.

@@ -8,9 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
@@ -29,6 +28,11 @@ var (
 	errBadGzip        = &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: "the request's Content-Encoding is gzip, but its body is not valid gzip"}
 	errAmbiguousModel = &Error{Status: http.StatusBadRequest, Code: "ambiguous_model", Message: payload.ErrAmbiguousModel.Error()}
 )
+
+// Unreadable returns the Error for a request body that package payload has rejected with err.
+func Unreadable(err error) *Error {
+	return &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: err.Error(), Format: API, Cause: err}
+}
 
 // IsUnreadable reports whether err only means that the request body is in a format that the proxy cannot parse. Such a
 // body can still be forwarded.
@@ -98,6 +102,21 @@ func (b *Body) Peek(r *http.Request) (*payload.Request, error) {
 	return p, nil
 }
 
+// RejectHiddenFields returns an error if the body is a JSON object that an engine may accept, but whose fields the proxy
+// cannot read. Such a body has NaN or very deep nesting, or headers that claim a form or a compression. A body that is not
+// in memory passes, and so does an ordinary syntax error, which the engine reports.
+func (b *Body) RejectHiddenFields(r *http.Request) error {
+	data, isLoaded := body.Of(r).Borrow()
+	if !isLoaded || !payload.BeginsWithObject(data) {
+		return nil
+	}
+	_, err := b.Payload(r)
+	if isMalformed := errors.Is(err, payload.ErrSyntax) && !payload.IsForm(r.Header.Get("Content-Type")); isMalformed || !IsUnreadable(err) {
+		return nil
+	}
+	return err
+}
+
 // Scanned returns the most recent payload, or nil if no middleware has needed one.
 func (b *Body) Scanned() *payload.Request { return b.scanned }
 
@@ -110,8 +129,10 @@ func (b *Body) scan(r *http.Request) (*payload.Request, error) {
 	switch {
 	case errors.Is(err, payload.ErrAmbiguousModel):
 		return nil, errAmbiguousModel
+	case errors.Is(err, payload.ErrSyntax) && payload.IsWideJSON(data):
+		return nil, Unreadable(payload.ErrEncoding)
 	case err != nil:
-		return nil, &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: err.Error()}
+		return nil, Unreadable(err)
 	}
 	p.Concat = b.concat
 	b.noteModel(p.Model)
@@ -125,7 +146,7 @@ func (b *Body) FindModel() {
 		return
 	}
 	if data, isInMemory := b.Received.Borrow(); isInMemory {
-		b.noteModel(gjson.GetBytes(data, "model").Str)
+		b.noteModel(pythonjson.Get(payload.TrimMark(data), "model").Str)
 	}
 }
 

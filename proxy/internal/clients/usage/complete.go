@@ -44,7 +44,9 @@ func (e Estimate) In(p Parts) Estimate {
 }
 
 // IsReported reports whether all Tokens are the server's own counts, rather than estimates.
-func (r Result) IsReported() bool { return r.HasInput && !r.hasEstimatedOutput && !r.onlyFirst }
+func (r Result) IsReported() bool {
+	return r.HasInput && !r.hasEstimatedOutput && !r.onlyFirst && !r.nonFiniteInput && !r.nonFiniteOutput
+}
 
 func (e Estimate) completeInput(r Result) int64 {
 	hasSomePrompts := e.prompts.count > 1 && !r.Final && !r.Complete
@@ -54,7 +56,7 @@ func (e Estimate) completeInput(r Result) int64 {
 		return e.input()
 	case r.onlyFirst:
 		return r.Input + e.prompts.tokensAfterFirst(r.Input)
-	case hasSomePrompts, hasSomeDocuments:
+	case hasSomePrompts, hasSomeDocuments, r.nonFiniteInput:
 		return max(r.Input, e.input())
 	}
 	return r.Input
@@ -68,7 +70,7 @@ func (e Estimate) completeOutput(r Result, unseen time.Duration) int64 {
 	if reported := r.Input > 0 && r.Output > 0; e.background && r.Size > 0 && !reported {
 		return max(output, e.backgroundOutput())
 	}
-	reportsNoOutput := r.HasInput && r.Complete
+	reportsNoOutput := r.HasInput && r.Complete && !r.nonFiniteOutput
 	cutBeforeOutput := r.Stream && !r.Complete
 	if r.HasOutput || reportsNoOutput || cutBeforeOutput || e.choices == 0 {
 		return output

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/tidwall/gjson"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // maxFieldSize is the size in bytes from which a top-level JSON field is no longer parsed for token counts.
@@ -171,16 +171,16 @@ func (d *document) endField(text []byte, r *report) {
 	name = bytes.TrimSpace(name)
 	switch string(name) {
 	case `"usage"`, `"timings"`, `"meta_info"`, `"meta"`, `"prompt_eval_count"`, `"eval_count"`, `"duration"`:
-		r.readField(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+		r.readField(string(name[1:len(name)-1]), pythonjson.Parse(value))
 	case `"system_fingerprint"`:
 		r.isVLLM = bytes.Contains(value, []byte(vllmFingerprint))
 	case `"id"`, `"status"`, `"background"`:
 		if r.stored != nil {
-			r.stored.readField(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+			r.stored.readField(string(name[1:len(name)-1]), pythonjson.Parse(value))
 		}
 	case `"response"`, `"thinking"`, `"message"`:
 		if d.lines != nil {
-			d.lines.readLine(gjson.ParseBytes(value))
+			d.lines.readLine(pythonjson.Parse(value))
 		}
 	}
 }

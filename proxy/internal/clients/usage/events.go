@@ -7,6 +7,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
@@ -51,7 +52,7 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 			return false
 		}
 	} else if bytes.Contains(e, []byte(`"token_ids":[`)) {
-		s.add(gjson.GetBytes(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream token IDs without their text.
+		s.add(pythonjson.Get(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream token IDs without their text.
 	}
 	s.offset = 0
 	data := e.Data()
@@ -59,7 +60,7 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 		s.done = true
 		return false
 	}
-	event := gjson.ParseBytes(data)
+	event := pythonjson.Parse(data)
 	s.done = s.done || lastEvents[event.Get("type").Str]
 	if index := event.Get("index"); index.Type == gjson.Number && !event.Get("type").Exists() {
 		r.switchTo(index.Int()) // Here, index identifies a completion in a batch. In events with a type, it numbers the content blocks of one completion instead.
@@ -78,10 +79,10 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 		r.readField(name.Str, value)
 		return true
 	})
-	if usage && choices && s.outputs != nil {
+	if usage && choices && s.outputs != nil && !r.nonFiniteOutput {
 		r.Output = s.sumOverChoices(e, min(max(0, event.Get("usage.completion_tokens").Int()), maxCount))
 	}
-	if r.Output != before || usage && !choices && r.hasOutput {
+	if r.Output != before || usage && !choices && r.hasOutput && !r.nonFiniteOutput {
 		s.count, s.size = 0, 0
 		s.summed = usage && !choices || event.Get("response.usage").IsObject()
 	}
@@ -110,7 +111,7 @@ func (s *events) sumOverChoices(e sse.Event, output int64) (sum int64) {
 	if s.outputs == nil {
 		return output
 	}
-	s.outputs[gjson.GetBytes(e.Data(), "choices.0.index").Uint()%uint64(len(s.outputs))] = output
+	s.outputs[pythonjson.Get(e.Data(), "choices.0.index").Uint()%uint64(len(s.outputs))] = output
 	for _, n := range s.outputs {
 		sum += n
 	}
@@ -221,7 +222,7 @@ func repeatsText(e sse.Event) bool {
 	if !bytes.Contains(e, []byte(`"response.`)) {
 		return false
 	}
-	kind := gjson.GetBytes(e.Data(), "type").Str
+	kind := pythonjson.Get(e.Data(), "type").Str
 	return strings.HasPrefix(kind, "response.") && !strings.HasSuffix(kind, ".delta")
 }
 

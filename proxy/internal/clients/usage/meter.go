@@ -31,6 +31,8 @@ type Result struct {
 	// hasCached is true if the server reported the cached tokens. hasEstimatedOutput is true if Output includes an
 	// estimate for text that the server did not report.
 	hasCached, hasEstimatedOutput bool
+	// nonFiniteInput and nonFiniteOutput are true if the server reported NaN or Infinity for a part of that count.
+	nonFiniteInput, nonFiniteOutput bool
 	// cachedCoversOnePrompt is true if, for a request with a list of prompts, Cached covers only one prompt. vLLM
 	// reports cached tokens that way.
 	cachedCoversOnePrompt bool
@@ -246,6 +248,7 @@ func (m *meter) end(complete bool) {
 	r := Result{Tokens: m.report.total(), Stream: m.stream || m.events.total > 0, Complete: complete, Size: m.size, Events: m.events.total}
 	r.HasInput, r.HasOutput = m.report.hasInput, m.report.hasOutput || m.events.total > 0
 	r.Stored, r.hasCached, r.seconds = m.report.stored, m.report.hasCached, m.report.seconds
+	r.nonFiniteInput, r.nonFiniteOutput = m.report.nonFiniteInput, m.report.nonFiniteOutput
 	r.cachedCoversOnePrompt = r.hasCached && m.report.isVLLM
 	r.hasEstimatedOutput = m.outputSoFar() > r.Output
 	r.Output = m.outputSoFar()

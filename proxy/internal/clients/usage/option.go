@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
@@ -86,7 +87,7 @@ func (h Hidden) fromChoice(e sse.Event) sse.Event {
 	if h&(HideRunning|hideUnlocked) == 0 || !hasCounts(e) {
 		return e
 	}
-	event := gjson.ParseBytes(e.Data())
+	event := pythonjson.Parse(e.Data())
 	// Keep a usage that the server would have sent anyway. SGLang, recognized by matched_stop, honors the client's
 	// option on its own. llama.cpp, recognized by timings, does not need an option.
 	sentAnyway := h&hideUnlocked != 0 && event.Get("choices.0.matched_stop").Exists() || event.Get("timings").Exists()
@@ -106,7 +107,7 @@ func (h Hidden) fromChoice(e sse.Event) sse.Event {
 // The moved fields are not sent with a made-up choice, because OpenAI's Go SDK takes the finish reason from the last
 // choice, and other clients act on every choice that has a reason.
 func withoutUsage(finish, added sse.Event) sse.Event {
-	event := gjson.ParseBytes(added.Data())
+	event := pythonjson.Parse(added.Data())
 	if finish == nil && event.Get("timings").Exists() {
 		return without(event, "usage")
 	}
@@ -116,11 +117,11 @@ func withoutUsage(finish, added sse.Event) sse.Event {
 	for name, value := range event.ForEach {
 		path := gjson.Escape(name.Str)
 		isOfOption := name.Str == "usage" || name.Str == "choices" || name.Str == "metrics"
-		isNew := gjson.GetBytes(finish.Data(), path).Type == gjson.Null || name.Str == "timings"
+		isNew := pythonjson.Get(finish.Data(), path).Type == gjson.Null || name.Str == "timings"
 		if isOfOption || !isNew || value.Type == gjson.Null {
 			continue
 		}
-		if data, err := sjson.SetRawBytes(finish.Data(), path, []byte(value.Raw)); err == nil {
+		if data, err := sjson.SetRawBytes(pythonjson.Mask(finish.Data()), path, []byte(value.Raw)); err == nil {
 			finish = eventWith(data)
 		}
 	}
@@ -138,7 +139,7 @@ func without(event gjson.Result, field string) sse.Event {
 	return eventWith(append(bytes.TrimSuffix(data, []byte(",")), '}'))
 }
 
-// eventWith returns an SSE event that carries the JSON in data on a single line.
+// eventWith returns an SSE event that carries the JSON in data on a single line, with its non-finite numbers restored.
 func eventWith(data []byte) sse.Event {
-	return fmt.Appendf(nil, "data: %s\n\n", bytes.ReplaceAll(data, []byte("\n"), nil))
+	return fmt.Appendf(nil, "data: %s\n\n", bytes.ReplaceAll(pythonjson.Unmask(data), []byte("\n"), nil))
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // Tokens holds the token counts of one request. Valkey stores the counts under these JSON names.
@@ -47,6 +49,9 @@ type report struct {
 	stored *Stored
 
 	hasInput, hasOutput, hasCached bool
+	// nonFiniteInput and nonFiniteOutput are true if the latest report had NaN or Infinity in place of such a count.
+	// The count is then estimated, because treating it as 0 would make the tokens free.
+	nonFiniteInput, nonFiniteOutput bool
 	// hasUsageObject is true if the counts came from a usage object, which takes precedence over engine-specific fields
 	// such as timings.
 	hasUsageObject bool
@@ -102,14 +107,21 @@ func (r *report) readField(name string, value gjson.Result) {
 			set(&r.Input, prompt)
 			r.Input += r.Cached
 			r.hasInput, r.hasOutput = true, set(&r.Output, value.Get("predicted_n"))
+			r.nonFiniteInput, r.nonFiniteOutput = pythonjson.IsNonFinite(value.Get("cache_n")), pythonjson.IsNonFinite(value.Get("predicted_n"))
 		}
 	case r.hasUsageObject:
 	case name == "prompt_eval_count": // Ollama reports its token counts in this field and the next.
 		r.hasInput = set(&r.Input, value)
 	case name == "eval_count":
-		r.hasOutput = set(&r.Output, value)
+		r.hasOutput, r.nonFiniteOutput = set(&r.Output, value), pythonjson.IsNonFinite(value)
 	}
 }
+
+// inputCounts and outputCounts are the fields of a usage object that add to the input and output tokens.
+var (
+	inputCounts  = map[string]bool{"prompt_tokens": true, "input_tokens": true, "cache_read_input_tokens": true, "cache_creation_input_tokens": true}
+	outputCounts = map[string]bool{"completion_tokens": true, "output_tokens": true}
+)
 
 func (r *report) usage(u gjson.Result) {
 	if tokens := u.Get("tokens"); tokens.IsObject() { // Cohere's chat API nests the counts in a tokens object.
@@ -119,7 +131,12 @@ func (r *report) usage(u gjson.Result) {
 	const absent int64 = -1
 	prompt, input, total, output := absent, absent, absent, absent
 	var iterations gjson.Result
+	var nonFiniteInput, nonFiniteOutput bool
 	u.ForEach(func(name, value gjson.Result) bool {
+		if pythonjson.IsNonFinite(value) {
+			nonFiniteInput, nonFiniteOutput = nonFiniteInput || inputCounts[name.Str], nonFiniteOutput || outputCounts[name.Str]
+			return true
+		}
 		switch name.Str {
 		case "prompt_tokens":
 			set(&prompt, value)
@@ -163,6 +180,12 @@ func (r *report) usage(u gjson.Result) {
 	}
 	if prompt != absent && total > prompt {
 		output = max(output, total-prompt) // Some providers include reasoning tokens in the total, but not in the completion tokens.
+	}
+	if prompt != absent || nonFiniteInput {
+		r.nonFiniteInput = nonFiniteInput
+	}
+	if output != absent || nonFiniteOutput {
+		r.nonFiniteOutput = output == absent
 	}
 	if output != absent {
 		r.Output, r.hasOutput, r.hasUsageObject = output, true, true

@@ -1,9 +1,7 @@
 package prefilldecode
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
@@ -99,20 +97,11 @@ func (h *handOver) load(response *http.Response) (readable bool, _ error) {
 		return false, responseBody.Err()
 	}
 	data, complete := responseBody.Borrow()
-	readable = complete && isJSON(data)
+	readable = complete && gjson.ValidBytes(data)
 	if readable {
 		h.read(data)
 	}
 	return readable, nil
-}
-
-// isJSON reports whether data is valid JSON. It prefers gjson, which is several times faster for lists of block IDs.
-// gjson does not limit its recursion, so data that may be deeply nested goes to encoding/json.
-func isJSON(data []byte) bool {
-	if shallow := bytes.Count(data, []byte("["))+bytes.Count(data, []byte("{")) <= payload.MaxDepth; shallow {
-		return gjson.ValidBytes(data)
-	}
-	return json.Valid(data)
 }
 
 // read extracts the transfer parameters and the usage from the prefill response.

@@ -9,6 +9,7 @@ import (
 	"github.com/tidwall/gjson"
 	"github.com/tidwall/sjson"
 
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/jsonrewrite"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
@@ -79,7 +80,7 @@ func (prefillUsage) Hints() [][]byte { return hints }
 
 // Edit implements jsonrewrite.Editor. It replaces the cache counts in a usage object with the prefill server's counts.
 func (u prefillUsage) Edit(_ jsonrewrite.Role, fields string) string {
-	usage := "{" + fields + "}"
+	usage := string(pythonjson.Mask([]byte("{" + fields + "}")))
 	has := func(path string) bool { return gjson.Get(usage, path).Exists() }
 	set := func(path string, count int64) {
 		if edited, err := sjson.SetRaw(usage, path, strconv.FormatInt(count, 10)); err == nil {
@@ -102,5 +103,5 @@ func (u prefillUsage) Edit(_ jsonrewrite.Role, fields string) string {
 			set("cache_creation_input_tokens", u.written)
 		}
 	}
-	return usage[1 : len(usage)-1]
+	return string(pythonjson.Unmask([]byte(usage[1 : len(usage)-1])))
 }

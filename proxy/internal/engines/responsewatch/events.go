@@ -4,9 +4,8 @@ import (
 	"bytes"
 	"net/http"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/smallstack"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
@@ -48,12 +47,12 @@ func (a *Response) inspectOnBorrowedStack(p []byte, last bool) {
 // JSON error instead. Custom servers sometimes use the content type of an event stream for such an error, for plain
 // text or for JSON lines.
 func (a *Response) start(p []byte) (failed bool) {
-	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
+	p = sse.TrimStart(p)
 	a.started = len(p) > 0
 	if sse.CanBegin(p) {
 		return false
 	}
-	failed = gjson.ValidBytes(p) && a.note("", p) == inference.Failed
+	failed = pythonjson.Valid(p) && a.note("", p) == inference.Failed
 	a.events, a.awaitsFirstEvent, a.mustForward = false, false, true
 	a.clock.set(nil)
 	return failed
@@ -80,7 +79,7 @@ func (a *Response) split(p []byte, last bool) (output bool) {
 	tooLarge := a.splitter.Split(p, each) != nil
 	// The last event can lack its blank line, and so can a keep-alive comment.
 	rest := a.splitter.Rest()
-	isLastEvent := last && gjson.ValidBytes(sse.Event(rest).Data())
+	isLastEvent := last && pythonjson.Valid(sse.Event(rest).Data())
 	if tooLarge || isLastEvent || sse.OnlyComments(rest) {
 		_ = each(rest)
 		a.splitter = sse.Splitter{}
@@ -124,7 +123,7 @@ func (a *Response) note(name string, data []byte) inference.EventKind {
 	case a.mustForward:
 	case failure != nil && !failure.ByClient() && !a.mayBeClientError(failure):
 		a.failure = bytes.Clone(data)
-		if !gjson.GetBytes(data, "error").Exists() {
+		if !pythonjson.Get(data, "error").Exists() {
 			a.failure = c.Dialect.Error(*failure, "")
 		}
 	case kind == inference.KeepAlive && c.BuffersUntilOutput:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -51,7 +52,7 @@ func (c *Check) readProgress(ctx context.Context) progress {
 	if err != nil || status != http.StatusOK {
 		return progress{incomplete: true}
 	}
-	return progressOfSlots(gjson.ParseBytes(slots))
+	return progressOfSlots(pythonjson.Parse(slots))
 }
 
 // progressOfSlots derives progress counters from llama.cpp's /slots response: each slot's task ID and token counts.

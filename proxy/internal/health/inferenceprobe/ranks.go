@@ -7,9 +7,8 @@ import (
 	"net/http"
 	"sync/atomic"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/gangway-serving/gangway/internal/inference/loadmetrics"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // One data-parallel rank can freeze while the other ranks behind its port work. So a rank's check selects that rank in
@@ -74,7 +73,7 @@ func (c *Check) sglangCounters(ctx context.Context) (string, error) {
 func IgnoresRanks(ctx context.Context, server Server, model string, ranks int) bool {
 	c := &Check{Server: server, Rank: &Rank{Local: ranks}, Proven: new(atomic.Bool)}
 	_, models, _ := c.exchange(ctx, "/v1/models", nil) // If this request for the model list fails, the next request fails too.
-	model = cmp.Or(model, gjson.GetBytes(models, "data.0.id").Str)
+	model = cmp.Or(model, pythonjson.Get(models, "data.0.id").Str)
 	for index := range forms {
 		if v := c.tryForm(ctx, index, model); v.Status != http.StatusNotFound {
 			return v.Result == Working

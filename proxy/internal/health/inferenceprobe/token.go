@@ -11,9 +11,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -45,7 +44,7 @@ func (c *Check) requestToken(ctx context.Context) ResultWithStatus {
 		return ResultWithStatus{Result: Unavailable}
 	}
 	// The first entry is the base model, because vLLM lists its adapters after the model.
-	first := gjson.GetBytes(models, "data.0")
+	first := pythonjson.Get(models, "data.0")
 	isSGLang := first.Get("owned_by").Str == "sglang"
 	if isSGLang && c.Rank != nil {
 		c.passesWhenBusy.Store(false)

@@ -11,8 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tidwall/gjson"
-
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
@@ -76,7 +75,7 @@ func withoutForbiddenModels(text []byte, client account.Accounts) []byte {
 		return text
 	}
 	isOther := func(entry json.RawMessage) bool {
-		return !client.MayUse(cmp.Or(gjson.GetBytes(entry, "id").Str, gjson.GetBytes(entry, "name").Str))
+		return !client.MayUse(cmp.Or(pythonjson.Get(entry, "id").Str, pythonjson.Get(entry, "name").Str))
 	}
 	// llama.cpp includes both fields in the same response.
 	for _, field := range []string{"data", "models"} {

@@ -78,7 +78,7 @@ func checkAdapters(p *payload.Request, client account.Accounts) error {
 	if p.Form || !bytes.Contains(p.Data, []byte(`"lora`)) && !bytes.Contains(p.Data, []byte(`\u00`)) {
 		return nil
 	}
-	return checkFields(gjson.ParseBytes(p.JSON()), client, 0)
+	return checkFields(gjson.ParseBytes(p.Data), client, 0)
 }
 
 // maxDepth is how deeply checkFields descends into a body. It is enough to reach the requests in Vertex AI's envelope,

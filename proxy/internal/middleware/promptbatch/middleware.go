@@ -77,7 +77,11 @@ func payloadToWeigh(req *request.Request, attempt *request.Attempt, r *http.Requ
 	if req.Body.Scanned() == nil && !isWorthAScan(req.Operation(), body.Of(r)) {
 		return nil, nil
 	}
-	return req.Body.Peek(r)
+	p, err := req.Body.Peek(r)
+	if p == nil && err == nil && req.Operation().IsCertain() {
+		err = req.Body.RejectHiddenFields(r) // Otherwise a request with any number of sequences would take only one slot.
+	}
+	return p, err
 }
 
 // isWorthAScan reports whether a body that no earlier middleware has parsed might start several sequences, and so

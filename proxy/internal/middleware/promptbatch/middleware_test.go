@@ -180,6 +180,12 @@ func TestTwoPartsGetOneAnswer(t *testing.T) {
 			events(`{"choices":[{"index":0}],"usage":{"total_tokens":2}}`), "",
 			events(`{"choices":[{"index":0}],"usage":{"total_tokens":2}}`, `{"choices":[{"index":1}],"usage":{"total_tokens":2}}`),
 		},
+		"a stream with NaN": {
+			events(`{"x":NaN,"choices":[{"y":Infinity,"index":0}]}`, `{"x":NaN,"choices":[],"usage":{"a":NaN,"b":1,"total_tokens":2}}`),
+			events(`{"x":NaN,"choices":[{"y":-Infinity,"index":0}]}`, `{"x":NaN,"choices":[],"usage":{"a":1,"b":Infinity,"total_tokens":3}}`),
+			events(`{"x":NaN,"choices":[{"y":Infinity,"index":0}]}`, `{"x":NaN,"choices":[{"y":-Infinity,"index":1}]}`,
+				`{"x":NaN,"choices":[],"usage":{"a":NaN,"b":NaN,"total_tokens":5}}`),
+		},
 		"a stream without choices and blank lines": {`data: {"index":0}`, `data:{"index":0}`, events(`{"index":0}`, `{"index":1}`)},
 	} {
 		// With best_of, only the answers show how many each prompt gets.

@@ -1,10 +1,13 @@
 package promptbatch
 
 import (
+	"bytes"
 	"encoding/json"
 
 	"github.com/tidwall/gjson"
 	"github.com/tidwall/sjson"
+
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 )
 
 // indexes renumbers the completions of all parts of a prompt list into one sequence, because an engine numbers each
@@ -36,25 +39,33 @@ func (x *indexes) shift(data []byte, path string) []byte {
 // details each engine reports.
 type usageSum map[string]any
 
+// notANumber stands in for a sum that includes a non-finite count, because encoding/json cannot encode NaN. The other
+// parts' counts must not pass for the total.
+const notANumber = "NaN"
+
+// add adds a usage object, whose non-finite numbers must be masked.
 func (sum *usageSum) add(usage []byte) {
-	var counts map[string]any
-	if err := json.Unmarshal(usage, &counts); err == nil {
-		*sum = addCounts(*sum, counts)
+	if parsed := gjson.ParseBytes(usage); parsed.IsObject() {
+		*sum = addCounts(*sum, parsed)
 	}
 }
 
-func addCounts(sum, counts map[string]any) map[string]any {
+func addCounts(sum map[string]any, counts gjson.Result) map[string]any {
 	if sum == nil {
-		return counts
+		sum = map[string]any{}
 	}
-	for name, value := range counts {
-		switch value := value.(type) {
-		case float64:
+	for key, value := range counts.ForEach {
+		switch name := key.Str; {
+		case sum[name] == notANumber, pythonjson.IsNonFinite(value):
+			sum[name] = notANumber
+		case value.Type == gjson.Number:
 			before, _ := sum[name].(float64)
-			sum[name] = before + value
-		case map[string]any:
+			sum[name] = before + value.Num
+		case value.IsObject():
 			before, _ := sum[name].(map[string]any)
 			sum[name] = addCounts(before, value)
+		case sum[name] == nil:
+			sum[name] = value.Value()
 		}
 	}
 	return sum
@@ -66,6 +77,7 @@ func (sum *usageSum) setIn(object []byte) []byte {
 	if *sum == nil {
 		return object
 	}
-	edited, _ := sjson.SetBytes(object, "usage", *sum) // All values were parsed from JSON, so this cannot fail.
+	usage, _ := json.Marshal(*sum) // All values were parsed from JSON, so neither call can fail.
+	edited, _ := sjson.SetRawBytes(object, "usage", bytes.ReplaceAll(usage, []byte(`"`+notANumber+`"`), []byte(notANumber)))
 	return edited
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/tidwall/gjson"
 	"github.com/tidwall/sjson"
 
+	"github.com/gangway-serving/gangway/internal/pythonjson"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
@@ -95,7 +96,7 @@ func unlessEOF(err error) error {
 }
 
 func (j *streamJoiner) copyEvent(out *bytes.Buffer, s *stream, e sse.Event) {
-	data := e.Data()
+	data := pythonjson.Mask(e.Data())
 	if string(data) == doneData {
 		s.isDone, j.endsWithDone = true, true
 		return
@@ -143,7 +144,7 @@ func (j *streamJoiner) finish(out *bytes.Buffer) {
 }
 
 func writeEvent(out *bytes.Buffer, data []byte) {
-	for line := range bytes.Lines(data) {
+	for line := range bytes.Lines(pythonjson.Unmask(data)) {
 		out.WriteString("data: ")
 		out.Write(line)
 	}

@@ -31,7 +31,7 @@ type Wanted struct {
 // Request translates a chat completion request into a body for /v1/messages. It returns a *FieldError if a field cannot
 // be translated.
 func Request(data []byte, to *aiservice.Config) (translated []byte, wanted Wanted, err error) {
-	root := value{Result: parameters.Parse(data), err: &err}
+	root := value{Result: gjson.ParseBytes(data), err: &err}
 	if !root.IsObject() || !json.Valid([]byte(root.Raw)) {
 		return nil, wanted, &FieldError{Field: "body", Rule: "must be a JSON object"}
 	}

@@ -67,8 +67,8 @@ func TestRequestsEqualThoseOfTheSDK(t *testing.T) {
 	const tools = start + `, "tools": [{"type": "function", "function": {"name": "time", "parameters": {}}}]`
 	for request, want := range map[string]sdk.MessageNewParams{
 		start + `, "tools": [], "tool_choice": "none"}`: {MaxTokens: 7, Messages: hello},
-		"\uFEFF" + start + `}`:                          {MaxTokens: 7, Messages: hello},
-		tools + `}`:                                     choosing(sdk.ToolChoiceUnionParam{OfAuto: &sdk.ToolChoiceAutoParam{}}),
+		start + `}`: {MaxTokens: 7, Messages: hello},
+		tools + `}`: choosing(sdk.ToolChoiceUnionParam{OfAuto: &sdk.ToolChoiceAutoParam{}}),
 		tools + `, "tool_choice": "none", "parallel_tool_calls": false}`:               choosing(sdk.ToolChoiceUnionParam{OfNone: &sdk.ToolChoiceNoneParam{}}),
 		tools + `, "tool_choice": {"type": "function", "function": {"name": "time"}}}`: choosing(sdk.ToolChoiceParamOfTool("time")),
 		conversation: {

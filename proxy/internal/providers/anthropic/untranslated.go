@@ -29,7 +29,7 @@ func WithCache(data []byte, ttl string) []byte {
 // the AIService's expense: fallbacks, and tools that name a model, such as the advisor.
 func WithoutOtherModels(data []byte) []byte {
 	edits := parameters.Edits{}
-	for name, value := range parameters.Parse(data).ForEach { // Iterate over all fields, because a name can occur twice.
+	for name, value := range gjson.ParseBytes(data).ForEach { // Iterate over all fields, because a name can occur twice.
 		switch name.Str {
 		case "fallbacks":
 			edits[name.Str] = ""
@@ -47,7 +47,7 @@ func RefusedThinking(data []byte, message string) parameters.Edits {
 	if !strings.Contains(message, "signature") || !strings.Contains(message, "thinking") {
 		return nil
 	}
-	return parameters.EditItems("messages", parameters.Parse(data).Get("messages"), func(m gjson.Result) string {
+	return parameters.EditItems("messages", gjson.ParseBytes(data).Get("messages"), func(m gjson.Result) string {
 		switch edits := without("content", m.Get("content"), isThinking); edits["content"] {
 		case "":
 			return m.Raw

@@ -20,19 +20,13 @@ import (
 // dots. An empty value removes the field.
 type Edits map[string]string
 
-// Parse parses a JSON request body. It skips a byte order mark, because editors on Windows write one and model servers
-// accept it.
-func Parse(data []byte) gjson.Result {
-	return gjson.ParseBytes(bytes.TrimPrefix(data, []byte("\uFEFF")))
-}
-
 // Apply returns an edited copy of the JSON object in data, or data itself if there are no edits. Unedited fields keep
 // their text and order.
 func (e Edits) Apply(data []byte) []byte {
 	if len(e) == 0 {
 		return data
 	}
-	return e.Object(Parse(data))
+	return e.Object(gjson.ParseBytes(data))
 }
 
 // Object is like Apply, but takes a parsed object. It makes a single pass over the object, no matter how often a field

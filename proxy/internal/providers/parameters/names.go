@@ -63,7 +63,7 @@ func Adapt(data []byte, format, operation string) []byte {
 	if !strict && format != aiservice.Ollama {
 		return data
 	}
-	request, edits := Parse(data), Edits{}
+	request, edits := gjson.ParseBytes(data), Edits{}
 	for key, value := range request.ForEach {
 		switch name, schema := key.Str, engineSchema(key.Str, value); {
 		case !strict:

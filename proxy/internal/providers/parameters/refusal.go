@@ -23,7 +23,7 @@ var (
 // Refused returns the Edits that remove, rename or lower the request fields that a provider's error message complains
 // about. It makes only edits that do not change what the request asks for.
 func Refused(data []byte, operation, message string) Edits {
-	request, edits := Parse(data), Edits{}
+	request, edits := gjson.ParseBytes(data), Edits{}
 	if match := maxOutputTokens.FindStringSubmatch(message); match != nil {
 		most := gjson.Parse(cmp.Or(match[1], match[2]))
 		for _, name := range []string{olderLimit, newerLimit} {

@@ -85,7 +85,7 @@ func ReadInput(p *payload.Request, limit int) Content {
 	if p.Form {
 		return e.content(e.form(p.Data))
 	}
-	request := e.object(view(bytes.TrimSpace(p.JSON())))
+	request := e.object(view(bytes.TrimSpace(p.Data)))
 	request.takeString("model")
 	c := Content{
 		system: partList(slices.Concat(e.parts(request.take("system")), e.parts(request.take("instructions")))),
@@ -140,7 +140,7 @@ func ReadUnparsed(data []byte, limit int) Content {
 	if modality := modalityOf(mimeType); modality != "" {
 		p = e.mediaPart(modality, mimeType, len(data))
 	} else {
-		p = e.rawPart(e.asUTF8(data))
+		p = e.rawPart(payload.TrimMark(data))
 	}
 	return e.content(Content{messages: messageList([]message{{role: user, parts: []part{p}}})})
 }

@@ -13,9 +13,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/tidwall/gjson"
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
@@ -223,33 +220,6 @@ func TestAHeaderThatBeginsWithDashesDoesNotEndAForm(t *testing.T) {
 func TestAnUnparsedBodyIsText(t *testing.T) {
 	c := ReadUnparsed([]byte("{\"prompt\":\"a\\n\",\"seed\":NaN}\x00"), roomy)
 	wantJSON(t, "messages", c.Messages(), "["+userText(`{\"prompt\":\"a\\n\",\"seed\":NaN}␀`)+"]")
-}
-
-func TestJSONInUTF16OrUTF32IsRecordedAsUTF8(t *testing.T) {
-	for _, wide := range []encoding.Encoding{
-		unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
-		utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM), utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM),
-	} {
-		for _, start := range []string{"", "\ufeff", "\n", "\ufeff "} {
-			want := strings.ReplaceAll(start, "\n", `\n`)
-			record := func(prompt string, limit int) Content {
-				body, err := wide.NewEncoder().Bytes([]byte(start + `{"prompt":"` + prompt + `"}`))
-				if err != nil {
-					t.Fatal(err)
-				}
-				c := ReadUnparsed(body, limit)
-				wantValid(t, &c, limit)
-				return c
-			}
-			c := record(`größe 日本 🙂 \u00e9`, roomy)
-			wantJSON(t, fmt.Sprintf("messages in %s after %q", wide, start), c.Messages(), "["+userText(want+`{\"prompt\":\"größe 日本 🙂 é\"}`)+"]")
-
-			c = record("first"+strings.Repeat("🙂", 5000)+"last", 1001)
-			if got := c.Messages(); !c.Truncated || !strings.Contains(got, "first🙂") || !strings.Contains(got, "🙂last") {
-				t.Errorf("%s after %q: got %s with Truncated = %t, want both ends of a long prompt", wide, start, got, c.Truncated)
-			}
-		}
-	}
 }
 
 func TestTruncationKeepsTheNewestMessagesAndTheResponse(t *testing.T) {

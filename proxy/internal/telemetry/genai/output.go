@@ -78,7 +78,7 @@ func (o *Output) Begin(status int, h http.Header) {
 
 // Write records the next piece of the response body. It must be called before that piece is sent to the client.
 func (o *Output) Write(p []byte) {
-	if o.received == 0 && o.format == asEvents && !sse.CanBegin(bytes.TrimLeft(p, "\ufeff \t\r\n")) {
+	if o.received == 0 && o.format == asEvents && !sse.CanBegin(sse.TrimStart(p)) {
 		o.format = asDocument // Some custom servers declare a response to be an event stream although it is plain text.
 	}
 	o.received += len(p)

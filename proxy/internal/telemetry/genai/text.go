@@ -49,7 +49,7 @@ func normalize(text string) string {
 // normalizeRaw removes needless escapes from a body that looks like JSON but is recorded as text. Everything else stays as it is,
 // because the body may be malformed.
 func normalizeRaw(body string) string {
-	start := value(strings.TrimLeft(body, "\ufeff \t\r\n"))
+	start := value(strings.TrimLeft(body, " \t\r\n"))
 	if !start.isObject() && !start.isArray() {
 		return body
 	}

@@ -87,7 +87,7 @@ const maxPooled = 128 << 10
 // Write sends the next piece of the body to the client. It may buffer an incomplete last line.
 func (w *Writer) Write(p []byte, flush bool) error {
 	if w.isStream && !w.begun {
-		start := bytes.TrimLeft(p, "\ufeff \t\r\n")
+		start := sse.TrimStart(p)
 		w.begun, w.isStream = len(start) > 0, w.isJSONLines || sse.CanBegin(start)
 	}
 	if len(p) == 0 || !w.isStream && len(w.pending) == 0 {

@@ -9,6 +9,12 @@ import (
 // MaxEvent is the maximum size, in bytes, of an incomplete event that a Splitter buffers.
 const MaxEvent = 4 << 20
 
+// byteOrderMark can precede the first event, as the standard for server-sent events says.
+const byteOrderMark = "\ufeff"
+
+// TrimStart removes the byte order mark and the white space that can precede the first event of a stream.
+func TrimStart(p []byte) []byte { return bytes.TrimLeft(p, byteOrderMark+" \t\r\n") }
+
 // ErrTooLarge is returned when an event is still incomplete after MaxEvent bytes.
 var ErrTooLarge = errors.New("an event of the stream is larger than 4 MiB")
 
@@ -43,7 +49,7 @@ func (e Event) Field(name string) []byte {
 // eachValue calls f with the value of each line of the given field. It takes a callback because nested iterators would
 // allocate for each event.
 func (e Event) eachValue(field string, f func(value []byte)) {
-	for rest := bytes.TrimPrefix(e, []byte("\uFEFF")); len(rest) > 0; {
+	for rest := bytes.TrimPrefix(e, []byte(byteOrderMark)); len(rest) > 0; {
 		var lines, line []byte
 		for lines, rest, _ = bytes.Cut(rest, []byte("\n")); len(lines) > 0; {
 			line, lines, _ = bytes.Cut(lines, []byte("\r"))

@@ -1,0 +1,41 @@
+package payload
+
+import (
+	"bytes"
+	"errors"
+
+	"github.com/segmentio/asm/utf8"
+)
+
+// ErrEncoding is returned for a JSON body that is not in UTF-8.
+var ErrEncoding = errors.New("the request body is JSON, but it is not valid UTF-8; encode it as UTF-8, not as UTF-16, UTF-32 or a Windows code page")
+
+const whiteSpace = " \t\r\n"
+
+// TrimMark removes the UTF-8 byte order mark that Windows programs write before JSON. Engines accept the mark, but JSON
+// parsers in Go do not.
+func TrimMark(data []byte) []byte { return bytes.TrimPrefix(data, []byte("\ufeff")) }
+
+// BeginsWithObject reports whether a body begins like a JSON object in UTF-8.
+func BeginsWithObject(data []byte) bool {
+	return bytes.HasPrefix(bytes.TrimLeft(TrimMark(data), whiteSpace), []byte("{"))
+}
+
+// IsWideJSON reports whether a body begins like a JSON object in UTF-16 or UTF-32, with or without a byte order mark.
+// Engines written in Python detect these encodings, regardless of the Content-Type.
+func IsWideJSON(data []byte) bool {
+	// These encodings pad each ASCII character with zero bytes.
+	const padding = "\x00" + whiteSpace
+	data = bytes.TrimLeft(data, "\x00")
+	data = bytes.TrimPrefix(bytes.TrimPrefix(data, []byte("\xff\xfe")), []byte("\xfe\xff"))
+	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(data, padding), []byte("{\x00"))
+	rest = bytes.TrimLeft(rest, padding)
+	// Raw audio can begin with a brace and a zero too, so the next character must also fit.
+	return isObject && (bytes.HasPrefix(rest, []byte("\"\x00")) || bytes.HasPrefix(rest, []byte("}")))
+}
+
+// HasInvalidUTF8 reports whether a body begins like a JSON object, but is not valid UTF-8.
+//
+// It uses vector instructions, because the standard library's check would add about half to the CPU time of a request
+// with a long Chinese prompt.
+func HasInvalidUTF8(data []byte) bool { return BeginsWithObject(data) && !utf8.Valid(data) }

@@ -1,0 +1,62 @@
+// Package jsoncheck is the middleware that rejects JSON which an engine may accept, but which the proxy cannot read.
+// Such a request would otherwise bypass routing by model name, token limits and the audit log.
+//
+// Bodies that do not begin like a JSON object, such as forms and audio, always pass.
+package jsoncheck
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/middleware"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+)
+
+var errEncoding = request.Unreadable(payload.ErrEncoding)
+
+// Middleware checks the bodies of requests to models. It ignores the Content-Type, because some engines do too.
+func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
+	toModel := t.Cluster.Model || t.IsQueued() || t.Config.Provider(t.Destination.Cluster) != nil
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if body.Of(r) != nil && !attempt.GRPC {
+			if err := check(req, r, toModel); err != nil {
+				return nil, err
+			}
+		}
+		return next(req, attempt, r)
+	}
+}
+
+func check(req *request.Request, r *http.Request, toModel bool) error {
+	// Routing and policies depend on the body's fields. An ordinary Service counts as a model only if they apply and the
+	// path belongs to an inference API, or if the audit log records the request.
+	hasPolicy := len(req.Client.Accounts) > 0
+	needsFields := (req.Model.SelectsRoute || hasPolicy) && (req.Operation().IsCertain() || toModel && req.Operation().Known())
+	if !toModel && !needsFields && req.Audit == nil {
+		return nil
+	}
+	o := req.Operation()
+	// Other bodies can be long uploads, which are streamed to the server as they arrive.
+	if isBuffered := needsFields || o.Known() && (o.Prompt != nil || o.Batch != nil) || hasPolicy && r.Method == http.MethodPost; isBuffered {
+		body.Of(r).TryLoad()
+	}
+	data, isLoaded := body.Of(r).Borrow()
+	if !isLoaded {
+		return body.Of(r).Err() // Each policy that needs the whole body rejects a request that is too large to buffer.
+	}
+	if r.Header["Content-Encoding"] != nil && (o.Known() || hasPolicy) {
+		_ = req.Body.Decompress(r) // Engines ignore Content-Encoding, so a body that cannot be decompressed is checked unchanged.
+		data, _ = body.Of(r).Borrow()
+	}
+	// On other paths, binary data can follow the JSON, as in Triton's API for tensors.
+	isOnlyJSON := o.Known() || strings.Contains(r.Header.Get("Content-Type"), "json")
+	switch {
+	case payload.IsWideJSON(data), isOnlyJSON && payload.HasInvalidUTF8(data):
+		return errEncoding
+	case needsFields:
+		return req.Body.RejectHiddenFields(r)
+	}
+	return nil
+}
