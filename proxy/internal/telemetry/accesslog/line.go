@@ -8,8 +8,8 @@ import (
 )
 
 // AppendLine appends the Record to a buffer as one line of JSON. The output is identical to encoding/json's output,
-// whose reflection would take 6% of a small request's CPU time. A test compares the two, and fails if a field is
-// missing here.
+// but even encoding/json/v2 takes three times as long, which is too much for a small request. A test compares the two,
+// and fails if a field is missing here.
 func (r *Record) AppendLine(to []byte) []byte {
 	l := line(append(to, `{"time":"`...))
 	l = append(r.Time.AppendFormat(l, time.RFC3339Nano), '"')

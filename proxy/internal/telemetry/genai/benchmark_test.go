@@ -22,6 +22,7 @@ func BenchmarkReadInput(b *testing.B) {
 		{"quotes", chat(100, `A \"gangway\" leads to a ship.\n`)},
 		{"UTF-8", chat(20, "舷梯通向一艘船。")},
 		{"escaped", chat(20, `\u8237\u68af\u901a\u5411\u4e00\u8258\u8239\u3002`)},
+		{"accents", chat(20, `Un caf\u00e9 pr\u00e8s de la passerelle. `)},
 		{"agent", `{"model":"m","tools":[` + strings.Repeat(definition, 20)[1:] + `],"input":[` + strings.Repeat(turn, 40)[1:] + `]}`},
 	} {
 		b.Run(tc.name, func(b *testing.B) {

@@ -1,7 +1,7 @@
 package genai
 
 import (
-	"fmt"
+	"encoding/json/jsontext"
 	"math/bits"
 	"strings"
 	"unicode/utf16"
@@ -16,6 +16,8 @@ const unicodeEscapeSize = len(`\u0000`)
 
 // normalize makes escaped text valid between the quotes of a JSON string. It keeps only the escapes that JSON requires, so that
 // a search for a word finds it however the sender encoded it. Text that needs no change is returned without a copy.
+//
+// Unquoting and quoting with jsontext would take twice as long for a prompt with scattered escapes.
 func normalize(text string) string {
 	if !utf8.ValidString(text) {
 		text = strings.ToValidUTF8(text, string(utf8.RuneError))
@@ -77,13 +79,14 @@ func normalizeRaw(body string) string {
 var isRequiredEscape = [256]bool{'"': true, '\\': true, 'b': true, 'f': true, 'n': true, 'r': true, 't': true}
 
 // replacements holds the text to write for each ASCII character that cannot appear literally in a recorded string.
-var replacements = func() [utf8.RuneSelf]string {
-	table := [utf8.RuneSelf]string{0: NULMarker, '"': `\"`, '\\': `\\`, '\b': `\b`, '\f': `\f`, '\n': `\n`, '\r': `\r`, '\t': `\t`}
-	for c := range ' ' {
-		if table[c] == "" {
-			table[c] = fmt.Sprintf(`\u%04x`, c)
+var replacements = func() (table [utf8.RuneSelf]string) {
+	for c := range table {
+		quoted, _ := jsontext.AppendQuote(nil, []byte{byte(c)}) // ASCII is valid UTF-8.
+		if escaped := quoted[1 : len(quoted)-1]; len(escaped) > 1 {
+			table[c] = string(escaped)
 		}
 	}
+	table[0] = NULMarker
 	return table
 }()
 

@@ -1,6 +1,7 @@
 package genai
 
 import (
+	"encoding/json/jsontext"
 	"slices"
 	"strings"
 
@@ -31,7 +32,8 @@ func (v value) decoded() string {
 	if !strings.Contains(text, `\`) {
 		return text
 	}
-	return gjson.Parse(`"` + text + `"`).Str
+	plain, _ := jsontext.AppendUnquote(nil, `"`+text+`"`) // Normalized text is valid.
+	return string(plain)
 }
 
 func (v value) number() int64 { return gjson.Parse(string(v)).Int() }
