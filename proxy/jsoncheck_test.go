@@ -61,7 +61,7 @@ func TestJSONToAModelMustBeUTF8(t *testing.T) {
 		"with a key":                countingBytes(newHost(t).model("a", "").requireKey("a")),
 		"a user's route":            countingBytes(newHost(t).route("", "{"+toEngine+"}")),
 		"a Service behind a policy": countingBytes(newHost(t).route("", "{"+toWeb+"}").requireKey("own-0")),
-		"a provider":                addProvider(t, snapshot(), replyAtNoon),
+		"a fallback provider":       addProvider(t, snapshot(), replyAtNoon),
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newProviderBed(t, s, withLargeBuffers)

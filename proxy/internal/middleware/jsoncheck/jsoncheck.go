@@ -18,7 +18,10 @@ var errEncoding = request.Unreadable(payload.ErrEncoding)
 
 // Middleware checks the bodies of requests to models. It ignores the Content-Type, because some engines do too.
 func Middleware(t middleware.Target, next middleware.Handler) middleware.Handler {
-	toModel := t.Cluster.Model || t.IsQueued() || t.Config.Provider(t.Destination.Cluster) != nil
+	toModel := t.Cluster.Model || t.IsQueued()
+	for _, fallback := range t.Route.Forward.Reserves() {
+		toModel = toModel || t.Config.Provider(fallback.Cluster) != nil
+	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		if body.Of(r) != nil && !attempt.GRPC {
 			if err := check(req, r, toModel); err != nil {
