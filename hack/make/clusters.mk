@@ -13,7 +13,7 @@ cluster-down: ## Stop the local cluster
 	else echo "no cluster runs"; fi
 
 clean: cluster-down ## Stop the cluster; delete its state and the built programs
-	rm -rf .cluster .cluster-e2e .cluster-gateway .cluster-conformance .cluster-pictures bin/gangway bin/kubectl-gangway bin/cluster bin/gangway-gateway bin/gangway-proxy bin/gateway-node bin/demo-model bin/smollm2* bin/echo-basic bin/epp bin/inference-conformance dist
+	rm -rf .cluster .cluster-e2e .cluster-gateway .cluster-conformance .cluster-pictures bin/gangway bin/kubectl-gangway bin/cluster bin/gangway-gateway bin/gangway-proxy bin/gateway-node bin/demo-model bin/smollm2* bin/echo-basic bin/epp bin/lwepp dist
 
 kind-image: ## Start Docker if necessary, and download or build the image of the nodes
 	@hack/kind/docker.sh start

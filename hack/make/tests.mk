@@ -162,14 +162,13 @@ e2e-traefik-gateway: need-root programs build traefik need-iproute ## Only those
 
 conformance: FLAGS ?= -report-output=$(CURDIR)/docs/conformance/report.yaml
 conformance: need-root programs build need-iproute ## Run the Gateway API's conformance suite and write its report; optional: FLAGS= of the suite; requires root
-	go build -o bin/ sigs.k8s.io/gateway-api/conformance/echo-basic
+	go build -o bin/ sigs.k8s.io/gateway-api-conformance-images/echo-basic
 	$(GOTEST) -count=1 -v ./e2e/gateway/conformance $(FLAGS)
 
 conformance-inference: FLAGS ?= -report-output=$(CURDIR)/docs/conformance/inference-report.yaml
 conformance-inference: need-root programs build need-iproute ## Test with the Inference Extension's endpoint picker, run its conformance suite and write the report; requires root
-	go build -o bin/ sigs.k8s.io/gateway-api/conformance/echo-basic
+	go build -o bin/ sigs.k8s.io/gateway-api-conformance-images/echo-basic sigs.k8s.io/gateway-api-inference-extension/cmd/lwepp
 	go -C hack/tools/picker build -o $(CURDIR)/bin/ sigs.k8s.io/gateway-api-inference-extension/cmd/epp
-	go -C hack/tools/picker test -c -vet=off -o $(CURDIR)/bin/inference-conformance sigs.k8s.io/gateway-api-inference-extension/conformance
 	$(GOTEST) -tags=inference -count=1 -v -run=TestInferenceExtension ./e2e/gateway/conformance $(FLAGS)
 
 docs-test: need-chromium docs ## Open every page of the documentation's website in Chromium, and check links, diagrams and the search; call models from a page

@@ -39,7 +39,7 @@ func TestConformance(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Retries and destination ports are in the experimental channel only.
+	// Destination ports are in the experimental channel only.
 	t.Setenv("KUBECONFIG", startCluster(t, cluster.Options{StateDir: filepath.Join(root, ".cluster-conformance"), ExperimentalGatewayAPI: true}))
 
 	options := conformance.DefaultOptions(t)
@@ -52,21 +52,22 @@ func TestConformance(t *testing.T) {
 	}
 	options.UsableNetworkAddresses = addresses("10.97.0.10") // in the LoadBalancerCIDR of the cluster
 	options.UnusableNetworkAddresses = addresses("192.0.2.1")
-	options.Implementation = conformancev1.Implementation{
-		Organization: "gangway-serving", Project: "gangway", URL: projectURL,
-		// The flag is for builds without version control, which have no version.
-		Version: cmp.Or(options.Implementation.Version, gatewayVersion(t, root)), Contact: []string{projectURL},
-	}
+	options.Implementation = implementation(t, root, options.Implementation.Version)
 	conformance.RunConformanceWithOptions(t, options)
 }
 
-func gatewayVersion(t *testing.T, root string) string {
+// implementation describes Gangway in a report. version is the value of the flag -version, which is for builds without
+// version control, because those have no version of their own.
+func implementation(t *testing.T, root, version string) conformancev1.Implementation {
 	t.Helper()
 	program, err := buildinfo.ReadFile(filepath.Join(root, "bin/gangway-gateway"))
 	if err != nil {
 		t.Fatalf("read the version of the Gateway: %v", err)
 	}
-	return program.Main.Version
+	return conformancev1.Implementation{
+		Organization: "gangway-serving", Project: "gangway", URL: projectURL,
+		Version: cmp.Or(version, program.Main.Version), Contact: []string{projectURL},
+	}
 }
 
 // startCluster starts a cluster with Gangway's Gateway until the end of the test, and returns its kubeconfig.

@@ -13,9 +13,10 @@ import (
 
 // The images of the conformance suites of the Gateway API and the Inference Extension. Their programs have the same names.
 const (
-	echoBasic        = "registry.k8s.io/gateway-api/echo-basic"
+	echoBasic        = "registry.k8s.io/gateway-api/conformance/echo-basic"
 	stagingEchoBasic = "gcr.io/k8s-staging-gateway-api/echo-basic"
 	endpointPicker   = "registry.k8s.io/gateway-api-inference-extension/epp"
+	lightPicker      = "registry.k8s.io/gateway-api-inference-extension/lwepp"
 )
 
 // image starts what stands for a container image on this machine.
@@ -31,10 +32,8 @@ func imageOf(pod *corev1.Pod) image {
 		return staticProgram(program[1:])
 	case repository == echoBasic, repository == stagingEchoBasic:
 		return withSiblings(staticProgram("echo-basic"))
-	case repository == endpointPicker:
-		return staticProgram("epp")
-	case repository == coreDNS:
-		return dnsServer
+	case repository == endpointPicker, repository == lightPicker:
+		return staticProgram(path.Base(repository))
 	case isJob(pod):
 		return jobImage(pod)
 	case repository == llamaCpp:

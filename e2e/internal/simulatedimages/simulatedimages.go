@@ -12,7 +12,7 @@ const Pattern = "^(" +
 	"|ghcr[.]io/ggml-org/llama[.]cpp:server.*" +
 	"|(.*/)?gangway([:@].*)?" +
 	"|envoyproxy/envoy:.*" +
-	"|registry[.]k8s[.]io/(pause|coredns/coredns|gateway-api/echo-(basic|advanced)|gateway-api-inference-extension/epp):.*" +
+	"|registry[.]k8s[.]io/(pause|gateway-api/conformance/echo-basic|gateway-api-inference-extension/(lw)?epp):.*" +
 	"|gcr[.]io/k8s-staging-gateway-api/echo-basic:.*" +
 	")$"
 
