@@ -38,9 +38,11 @@ func TestReleasesOfTheGatewayAPI(t *testing.T) {
 		{"@v1.1.0", "experimental", "v1beta1", "v1alpha3", "v1alpha2", "v1alpha2"},
 		{"@v1.2.1", "experimental", "v1beta1", "v1alpha3", "v1alpha2", "v1alpha2"},
 		{"@v1.4.0", "experimental", "v1beta1", "v1", "v1alpha3", "v1alpha2"},
+		{"@v1.6.3", "experimental", "v1", "v1", "v1", "v1"},
+		{"", "experimental", "v1", "v1", "v1", "v1"},
 		{"", "standard", "v1", "v1", "v1", "v1"},
 	} {
-		if between := release.version != "@v1.1.0" && release.version != ""; between && !gangwaytesting.AllVariants() {
+		if between := release.version != "@v1.1.0" && release.channel != "standard"; between && !gangwaytesting.AllVariants() {
 			continue
 		}
 		s.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api"+release.version, "config/crd/"+release.channel)
@@ -88,6 +90,9 @@ func namesRemovedFields(o *unstructured.Unstructured) error {
 		if want := strings.Contains(spec, field); strings.Contains(status, field+" is not supported") != want {
 			return fmt.Errorf("want a status that names %s: %t, got %s", field, want, status)
 		}
+	}
+	if strings.Contains(status, "upgrade Gangway") {
+		return fmt.Errorf("a field of a supported version is reported as unknown: %s", status)
 	}
 	const refusal = "reason:UnsupportedValue status:False type:Accepted"
 	if want := strings.Contains(spec, "frontendValidation"); strings.Contains(status, refusal) != want {

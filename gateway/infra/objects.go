@@ -61,7 +61,7 @@ func (d dataPlane) objects() []client.Object {
 		&corev1.ServiceAccount{ObjectMeta: d.meta(), AutomountServiceAccountToken: ptr.To(false)},
 		d.secret(),
 		&corev1.Service{ObjectMeta: d.meta(), Spec: corev1.ServiceSpec{
-			Type: d.parameters.ServiceType, Selector: d.selector(), Ports: d.ports(), LoadBalancerIP: d.address(),
+			Type: d.serviceType(), Selector: d.selector(), Ports: d.ports(), LoadBalancerIP: d.address(),
 			ExternalTrafficPolicy: d.trafficPolicy(),
 		}},
 		&policyv1.PodDisruptionBudget{ObjectMeta: d.meta(), Spec: policyv1.PodDisruptionBudgetSpec{
@@ -124,14 +124,27 @@ func (d dataPlane) meta() metav1.ObjectMeta {
 	return meta
 }
 
+// serviceType returns the type of the Service. If all of the Gateway's addresses restrict their routability, the type
+// is ClusterIP regardless of the parameters, because any other type could make the Gateway public.
+func (d dataPlane) serviceType() corev1.ServiceType {
+	if addresses := d.gateway.Spec.Addresses; len(addresses) > 0 && !slices.ContainsFunc(addresses, hasDefaultRoutability) {
+		return corev1.ServiceTypeClusterIP
+	}
+	return d.parameters.ServiceType
+}
+
+func hasDefaultRoutability(a gatewayv1.GatewaySpecAddress) bool {
+	return a.Routability == gatewayv1.GatewayAddressRoutabilityDefault
+}
+
 // address returns the IP address to request from the load balancer, or "". It is the Gateway's first IP address,
 // because a Service can request only one.
 func (d dataPlane) address() string {
-	if d.parameters.ServiceType != corev1.ServiceTypeLoadBalancer {
+	if d.serviceType() != corev1.ServiceTypeLoadBalancer {
 		return ""
 	}
 	for _, address := range d.gateway.Spec.Addresses {
-		if ptr.Deref(address.Type, gatewayv1.IPAddressType) == gatewayv1.IPAddressType && address.Value != "" {
+		if ptr.Deref(address.Type, gatewayv1.IPAddressType) == gatewayv1.IPAddressType && address.Value != "" && hasDefaultRoutability(address) {
 			return address.Value
 		}
 	}
@@ -139,7 +152,7 @@ func (d dataPlane) address() string {
 }
 
 func (d dataPlane) trafficPolicy() corev1.ServiceExternalTrafficPolicy {
-	if d.parameters.ServiceType == corev1.ServiceTypeClusterIP {
+	if d.serviceType() == corev1.ServiceTypeClusterIP {
 		return ""
 	}
 	return d.parameters.ExternalTrafficPolicy

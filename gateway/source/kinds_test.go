@@ -42,7 +42,7 @@ func TestOnlyTranslationsListObjects(t *testing.T) {
 			}
 			ast.Inspect(f, func(n ast.Node) bool {
 				if call, ok := n.(*ast.CallExpr); ok {
-					if method, ok := call.Fun.(*ast.SelectorExpr); ok && strings.HasPrefix(method.Sel.Name, "List") {
+					if method, ok := call.Fun.(*ast.SelectorExpr); ok && strings.HasPrefix(method.Sel.Name, "List") && !strings.HasPrefix(method.Sel.Name, "Listener") {
 						lists = append(lists, f.Name.Name)
 					}
 				}

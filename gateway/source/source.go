@@ -19,7 +19,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/issuers"
 	"github.com/gangway-serving/gangway/gateway/internal/wasmfetch"
@@ -82,11 +81,9 @@ type Source struct {
 	// translation. It is atomic because informer event handlers read it.
 	auditSecrets atomic.Pointer[sets.Set[string]]
 	objects
-	published map[types.NamespacedName]*xds.Resources
-	limited   map[translate.RouteName]string
-	// wholeGateways caches the Gateways that were read in unstructured form. The key is the informer's pointer to the
-	// Gateway.
-	wholeGateways map[*gatewayv1.Gateway]wholeGateway
+	published     map[types.NamespacedName]*xds.Resources
+	limited       map[translate.RouteName]string
+	otherVersions *otherVersions
 	// first is closed after the first translation.
 	first chan struct{}
 }
@@ -102,7 +99,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 		options: o, cache: mgr.GetCache(), live: mgr.GetAPIReader(), manager: mgr,
 		changes: newChanges(o.SettleDelay, o.SettleMax), metrics: newMetrics(registry),
 		translator: translate.New(o.Translate), published: map[types.NamespacedName]*xds.Resources{}, first: make(chan struct{}),
-		wholeGateways: map[*gatewayv1.Gateway]wholeGateway{},
+		otherVersions: newOtherVersions(mgr.GetAPIReader(), o.Translate.ControllerName),
 	}
 	s.cacheKey = &cacheKey{
 		name: types.NamespacedName{Namespace: o.Namespace, Name: policies.CacheKeySecret}, live: s.live, writer: mgr.GetClient(),
@@ -227,7 +224,7 @@ func (s *Source) build(ctx context.Context) error {
 		Revisions:       s.revisions.objects(),
 		Pods:            slices.Concat(s.modelServingPods.objects(), s.vllmServicePods.objects()),
 	}
-	if err := s.addFrontendValidations(ctx, r); err != nil {
+	if err := s.otherVersions.restore(ctx, r); err != nil {
 		return err
 	}
 	pods, err := s.poolPods.objects(ctx, r.InferencePools)

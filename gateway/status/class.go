@@ -49,7 +49,10 @@ func (w *Writer) reconcileClass(ctx context.Context, request reconcile.Request) 
 	if _, err := infra.ClassParameters(ctx, w.dataPlanes, w.options.Namespace, class, infra.Parameters{Proxy: infra.ProxyGangway}); err != nil {
 		accepted.Status, accepted.Reason, accepted.Message = metav1.ConditionFalse, string(gatewayv1.GatewayClassReasonInvalidParameters), err.Error()
 	}
-	conditions := []metav1.Condition{accepted, supportedVersion(crds)}
+	conditions, err := w.withUnknownFields(ctx, class, []metav1.Condition{accepted, supportedVersion(crds)})
+	if err != nil {
+		return reconcile.Result{}, err
+	}
 	for i := range conditions {
 		conditions[i].ObservedGeneration = class.Generation
 	}

@@ -70,7 +70,7 @@ func (w *Writer) reconcileEntries(kind *sharedStatusKind) reconcile.Func {
 		ours = slices.Clone(ours)
 		for i := range ours {
 			var err error
-			if ours[i].Conditions, err = w.withRemovedFields(ctx, o, ours[i].Conditions); err != nil {
+			if ours[i].Conditions, err = w.withUnknownFields(ctx, o, ours[i].Conditions); err != nil {
 				return reconcile.Result{}, err
 			}
 		}

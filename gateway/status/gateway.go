@@ -50,7 +50,7 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 		return reconcile.Result{}, err
 	}
 	translated = new(*translated)
-	if translated.Conditions, err = w.withRemovedFields(ctx, g, translated.Conditions); err != nil {
+	if translated.Conditions, err = w.withUnknownFields(ctx, g, translated.Conditions); err != nil {
 		return reconcile.Result{}, err
 	}
 	lagging, lagDue, err := w.lagConditions(ctx, g)
@@ -75,7 +75,7 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 		// merging would keep the transition time of the first loss.
 		*meta.FindStatusCondition(next.Status.Conditions, loss.Type) = *loss
 	}
-	next.Status.Addresses = d.addresses()
+	next.Status.Addresses = d.addresses(g)
 	next.Status.AttachedListenerSets = translated.AttachedListenerSets
 	changes := &changes{}
 	changes.add(next, &g.Status, &next.Status)

@@ -35,6 +35,11 @@ func (w *Writer) addListenerSets(ctx context.Context, changes *changes, g *gatew
 		if parent != client.ObjectKeyFromObject(g) || status == nil || observedGeneration(status.Conditions) != set.Generation {
 			continue
 		}
+		conditions, err := w.withUnknownFields(ctx, set, status.Conditions)
+		if err != nil {
+			return err
+		}
+		status = &gatewayv1.ListenerSetStatus{Conditions: conditions, Listeners: status.Listeners}
 		// Treat the ListenerSet as a Gateway, because its conditions are computed in the same way.
 		before := *g
 		before.Generation, before.Status = set.Generation, *asGatewayStatus(&set.Status)

@@ -41,7 +41,10 @@ func servicesOf(g *gatewayv1.Gateway, labelled []corev1.Service) []corev1.Servic
 }
 
 // addresses returns the addresses at which clients can reach the proxy Pods.
-func (d *dataPlanes) addresses() []gatewayv1.GatewayStatusAddress {
+func (d *dataPlanes) addresses(g *gatewayv1.Gateway) []gatewayv1.GatewayStatusAddress {
+	wantsClusterIP := slices.ContainsFunc(g.Spec.Addresses, func(a gatewayv1.GatewaySpecAddress) bool {
+		return a.Routability == gatewayv1.GatewayAddressRoutabilityCluster
+	})
 	var addresses []gatewayv1.GatewayStatusAddress
 	add := func(t gatewayv1.AddressType, value string) {
 		if value != "" && value != corev1.ClusterIPNone && len(addresses) < maxAddresses {
@@ -60,8 +63,13 @@ func (d *dataPlanes) addresses() []gatewayv1.GatewayStatusAddress {
 		for _, ip := range s.Spec.ExternalIPs {
 			add(gatewayv1.IPAddressType, ip)
 		}
-		if s.Spec.Type != corev1.ServiceTypeLoadBalancer {
+		others := len(addresses)
+		if s.Spec.Type != corev1.ServiceTypeLoadBalancer || wantsClusterIP {
 			add(gatewayv1.IPAddressType, s.Spec.ClusterIP)
+		}
+		// Set the field only on request. Most CRDs would drop it, and the status would then be written again and again.
+		if wantsClusterIP && len(addresses) > others {
+			addresses[others].Routability = new(gatewayv1.GatewayAddressRoutabilityCluster)
 		}
 	}
 	return addresses
@@ -90,7 +98,7 @@ func (d *dataPlanes) programmed(g *gatewayv1.Gateway) metav1.Condition {
 	// proxy Pods may still have.
 	before := meta.FindStatusCondition(g.Status.Conditions, string(gatewayv1.GatewayConditionProgrammed))
 	still := before != nil && before.Status == metav1.ConditionTrue && before.ObservedGeneration == g.Generation
-	addresses := d.addresses()
+	addresses := d.addresses(g)
 	switch unassigned := unassigned(g, addresses); {
 	case d.problem != "" && !still:
 		return condition(metav1.ConditionFalse, gatewayv1.GatewayReasonPending, "The proxy Pods could not be updated: %s", d.problem)

@@ -65,8 +65,12 @@ type Writer struct {
 	modelRoutes workqueues.Trigger
 	scaleToZero *scaletozero.Loop
 	shared      []*sharedStatusKind
-	// checked caches the results of checkRemovedFields.
+	// checked caches the results of describeUnknownFields.
 	checked *lru.Cache
+
+	// schemas caches the results of unknownSchemaOf by CRD name. It has its own mutex, which is held while a CRD is read.
+	schemasMu sync.Mutex
+	schemas   map[string]unknownSchema
 
 	mu      sync.Mutex
 	result  *translate.Result
@@ -102,7 +106,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	w := &Writer{
 		options: o, client: mgr.GetClient(), live: mgr.GetAPIReader(), dataPlanes: dataPlanes, shared: sharedKinds(), checked: lru.New(maxChecked),
 		counting: map[types.NamespacedName]*pendingRouteCounts{}, infrastructure: map[types.NamespacedName]infrastructure{},
-		lags: map[types.NamespacedName]lag{}, auditHistories: map[types.NamespacedName]*auditHistory{},
+		lags: map[types.NamespacedName]lag{}, auditHistories: map[types.NamespacedName]*auditHistory{}, schemas: map[string]unknownSchema{},
 	}
 	var replicas client.Reader
 	if o.ReplicasArePods {
@@ -229,7 +233,7 @@ func mergeConditions(current, next []metav1.Condition) []metav1.Condition {
 // update writes an object's status. A conflict is not an error, because the other client's change will reach the cache
 // and trigger the next reconcile.
 func (w *Writer) update(ctx context.Context, o client.Object) (written bool, err error) {
-	err = w.client.Status().Update(ctx, o)
+	err = w.updateKeepingUnknownFields(ctx, o)
 	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
 		return false, nil
 	}

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
@@ -27,7 +29,7 @@ import (
 var notForTranslation = sets.New(
 	// gateway/infra reads these.
 	"GatewayClassSpec.ParametersRef", "ParametersReference.Group", "ParametersReference.Kind", "ParametersReference.Name", "ParametersReference.Namespace",
-	"GatewaySpec.Addresses", "GatewaySpecAddress.Type", "GatewaySpecAddress.Value",
+	"GatewaySpec.Addresses", "GatewaySpecAddress.Type", "GatewaySpecAddress.Value", "GatewaySpecAddress.Routability",
 	"GatewaySpec.Infrastructure", "GatewayInfrastructure.Labels", "GatewayInfrastructure.Annotations", "GatewayInfrastructure.ParametersRef",
 	"LocalParametersReference.Group", "LocalParametersReference.Kind", "LocalParametersReference.Name",
 	// These only describe.
@@ -85,11 +87,21 @@ func TestEachFieldIsTranslatedOrUnsupported(t *testing.T) {
 func TestUnsupportedFieldsAreReported(t *testing.T) {
 	result := New(Options{ControllerName: controllerName}).Translate(readResources(t, "testdata/cluster.yaml", "testdata/unsupported-fields-are-reported.in.yaml"))
 	status := map[string]string{"BackendTLSPolicy": fmt.Sprint(result.BackendTLSPolicies)}
+	// The paths in a listener's conditions are relative to the listener.
+	ofListener := func(conditions []metav1.Condition) string {
+		return "; spec.listeners." + meta.FindStatusCondition(conditions, "Accepted").Message
+	}
 	for _, s := range result.Gateways {
 		status[objectindex.Gateway] += fmt.Sprint(s.Conditions)
+		for _, l := range s.Listeners {
+			status[objectindex.Gateway] += ofListener(l.Conditions)
+		}
 	}
 	for _, s := range result.ListenerSets {
 		status[objectindex.ListenerSet] += fmt.Sprint(s.Conditions)
+		for _, l := range s.Listeners {
+			status[objectindex.ListenerSet] += ofListener(l.Conditions)
+		}
 	}
 	for name, parents := range result.Routes {
 		status[name.Kind] += fmt.Sprint(parents)

@@ -70,7 +70,7 @@ func newMixture(t *testing.T, seed uint64, cases []*input.Resources) *mixture {
 	w := &randomWorld{Rand: rand.New(rand.NewPCG(seed, 2)), Resources: readResources(t, "testdata/cluster.yaml")}
 	m := &mixture{w, Options{ControllerName: controllerName}, cases}
 	if seed%4 == 0 {
-		m.options.Limits = Limits{Routes: 12, RoutesPerListener: 9, Endpoints: 8}
+		m.options.Limits = Limits{Routes: 5, RoutesPerListener: 4, Endpoints: 8}
 	}
 	w.Gateways = append(w.Gateways, &gatewayv1.Gateway{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "models", UID: "models"},

@@ -1,4 +1,5 @@
-# All routes need the ReferenceGrant. Newer CRDs drop frontendValidation, backendTLS and idleTimeout.
+# All routes need the ReferenceGrant. Newer CRDs drop frontendValidation, backendTLS and idleTimeout, and
+# each version keeps its own spelling of the session settings.
 apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
 metadata: {name: $ROUTES}
@@ -49,14 +50,14 @@ kind: HTTPRoute
 metadata: {namespace: $ROUTES, name: a}
 spec:
   parentRefs: [{name: a, sectionName: http}]
-  rules: [{sessionPersistence: {idleTimeout: 1m, cookieConfig: {}}, backendRefs: [{namespace: $BACKENDS, name: a, port: 80}]}]
+  rules: [{sessionPersistence: {idleTimeout: 1m, sessionName: a, cookieConfig: {}, cookie: {name: a}}, backendRefs: [{namespace: $BACKENDS, name: a, port: 80}]}]
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: GRPCRoute
 metadata: {namespace: $ROUTES, name: a}
 spec:
   parentRefs: [{name: a, sectionName: grpc}]
-  rules: [{sessionPersistence: {idleTimeout: 1m, cookieConfig: {}}, backendRefs: [{namespace: $BACKENDS, name: a, port: 80}]}]
+  rules: [{sessionPersistence: {idleTimeout: 1m, sessionName: a, cookieConfig: {}, cookie: {name: a}}, backendRefs: [{namespace: $BACKENDS, name: a, port: 80}]}]
 ---
 apiVersion: gateway.networking.k8s.io/$TLS
 kind: TLSRoute

@@ -14,11 +14,20 @@ spec:
   hostnames: [http.example.com]
   rules:
   - backendRefs: [{name: a, port: 80}, {name: a, port: 80, weight: 0}]
-    sessionPersistence: {absoluteTimeout: 1h, cookieConfig: {lifetimeType: Permanent}}
+    sessionPersistence: {absoluteTimeout: 1h, cookie: {lifetimeType: Permanent}}
   - backendRefs: [{name: a, port: 80}]
-    sessionPersistence: {sessionName: "a; Domain=example.com"}
+    sessionPersistence: {cookie: {name: "a; Domain=example.com"}}
   - backendRefs: [{name: a, port: 80}]
-    sessionPersistence: {type: Header, sessionName: Content-Length}
+    sessionPersistence: {type: Header, header: {name: Content-Length}}
+  - backendRefs: [{name: a, port: 80}]
+    matches: [{path: {value: /chat}}]
+    sessionPersistence: {cookie: {name: chat, path: /chat}}
+  - backendRefs: [{name: a, port: 80}]
+    matches: [{path: {value: /root}}]
+    sessionPersistence: {cookie: {name: root, path: /}}
+  - backendRefs: [{name: a, port: 80}]
+    matches: [{path: {value: /invalid}}]
+    sessionPersistence: {cookie: {path: "/; Domain=example.com"}}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: GRPCRoute
@@ -28,4 +37,4 @@ spec:
   hostnames: [grpc.example.com]
   rules:
   - backendRefs: [{name: a, port: 80}]
-    sessionPersistence: {type: Header, sessionName: X-Chat}
+    sessionPersistence: {type: Header, header: {name: X-Chat}}

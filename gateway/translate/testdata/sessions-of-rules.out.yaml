@@ -61,6 +61,37 @@ gateways:
           - backends:
             - backend: Service/demo/a/80
               weight: 1
+            match:
+              path:
+                kind: Prefix
+                value: /invalid
+            name: demo/route/5/0
+          - backends:
+            - backend: Service/demo/a/80
+              weight: 1
+            match:
+              path:
+                kind: Prefix
+                value: /chat
+            name: demo/route/3/0
+            session:
+              name: chat
+              path: /chat
+              seed: uid
+          - backends:
+            - backend: Service/demo/a/80
+              weight: 1
+            match:
+              path:
+                kind: Prefix
+                value: /root
+            name: demo/route/4/0
+            session:
+              name: root
+              seed: uid
+          - backends:
+            - backend: Service/demo/a/80
+              weight: 1
             - backend: Service/demo/a/80
               weight: 0
             match:
@@ -101,9 +132,12 @@ routes:
   - conditions:
     - 'Accepted=True Accepted: The HTTPRoute is accepted'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
-    - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.rules[1].sessionPersistence.sessionName:
-      "a; Domain=example.com" is not a valid name, or has another meaning in HTTP;
-      use one such as x-session; spec.rules[2].sessionPersistence.sessionName: "content-length"
-      is not a valid name, or has another meaning in HTTP; use one such as x-session'
+    - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.rules[1].sessionPersistence.cookie.name
+      (sessionName before Gateway API 1.7): "a; Domain=example.com" is not a valid
+      name, or has another meaning in HTTP; use one such as x-session; spec.rules[2].sessionPersistence.header.name
+      (sessionName before Gateway API 1.7): "content-length" is not a valid name,
+      or has another meaning in HTTP; use one such as x-session; spec.rules[5].sessionPersistence.cookie.path:
+      "/; Domain=example.com" must start with a slash, and contain only printable
+      ASCII other than semicolons; use a path such as /chat'
     parentRef:
       name: gateway

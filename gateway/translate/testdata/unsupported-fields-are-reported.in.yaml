@@ -10,6 +10,7 @@ spec:
   - {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: certificate}], options: {example.com/minimum: "1.3"}}}
   - {name: passthrough, port: 444, protocol: TLS, tls: {mode: Passthrough, certificateRefs: [{name: certificate}]}}
   - {name: terminate, port: 445, protocol: TLS, tls: {mode: Terminate, certificateRefs: [{name: certificate}]}}
+  - {name: filtered, port: 80, protocol: HTTP, filters: {requests: [{type: ExtensionRef, extensionRef: {group: example.com, kind: Filter, name: a}}]}}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: ListenerSet
@@ -18,6 +19,7 @@ spec:
   parentRef: {name: gateway}
   listeners:
   - {name: https, port: 8443, protocol: HTTPS, tls: {certificateRefs: [{name: certificate}], options: {example.com/minimum: "1.3"}}}
+  - {name: filtered, port: 8080, protocol: HTTP, filters: {requests: [{type: ExtensionRef, extensionRef: {group: example.com, kind: Filter, name: a}}]}}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

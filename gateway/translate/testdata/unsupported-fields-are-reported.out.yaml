@@ -2,7 +2,8 @@ gateways:
   demo/gateway:
     attachedListenerSets: 1
     conditions:
-    - 'Accepted=True Accepted: The Gateway is accepted'
+    - 'Accepted=True ListenersNotValid: These listeners are not accepted: "filtered";
+      see their conditions'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.listeners[0].tls.options
       is not supported; remove it; spec.listeners[1].tls.certificateRefs has no effect
@@ -11,6 +12,20 @@ gateways:
       certificate; use the protocol HTTPS; spec.defaultScope is not supported; routes
       must list the Gateway in spec.parentRefs'
     listeners:
+      filtered:
+        attachedRoutes: 0
+        conditions:
+        - 'Conflicted=False NoConflicts: No other listener conflicts'
+        - 'Accepted=False UnsupportedValue: filters: "ExtensionRef" is not supported,
+          so the listener is not served; remove all filters, and use a TokenPolicy
+          to authenticate clients'
+        - 'Programmed=False Invalid: The listener is not accepted'
+        - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
+        supportedKinds:
+        - group: gateway.networking.k8s.io
+          kind: HTTPRoute
+        - group: gateway.networking.k8s.io
+          kind: GRPCRoute
       https:
         attachedRoutes: 2
         conditions:
@@ -177,10 +192,25 @@ gateways:
 listenerSets:
   demo/more:
     conditions:
-    - 'Accepted=True Accepted: The ListenerSet is accepted'
+    - 'Accepted=True ListenersNotValid: These listeners are not valid: "filtered";
+      see their conditions'
     - 'gangway.dev/IgnoredFields=True UnsupportedField: spec.listeners[0].tls.options
       is not supported; remove it'
     listeners:
+      filtered:
+        attachedRoutes: 0
+        conditions:
+        - 'Conflicted=False NoConflicts: No other listener conflicts'
+        - 'Accepted=False UnsupportedValue: filters: "ExtensionRef" is not supported,
+          so the listener is not served; remove all filters, and use a TokenPolicy
+          to authenticate clients'
+        - 'Programmed=False Invalid: The listener is not accepted'
+        - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
+        supportedKinds:
+        - group: gateway.networking.k8s.io
+          kind: HTTPRoute
+        - group: gateway.networking.k8s.io
+          kind: GRPCRoute
       https:
         attachedRoutes: 0
         conditions:

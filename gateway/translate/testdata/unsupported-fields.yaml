@@ -1,7 +1,7 @@
 # The fields of spec that are reported in the status instead of being translated.
 # docs/conformance/README.md has this list.
-Gateway: [defaultScope, listeners.tls.options]
-ListenerSet: [listeners.tls.options]
+Gateway: [defaultScope, listeners.filters, listeners.tls.options]
+ListenerSet: [listeners.filters, listeners.tls.options]
 HTTPRoute:
 - useDefaultGateways
 - rules.filters.extensionRef

@@ -38,6 +38,14 @@ func TestTokenIsValidOnlyAsItWasIssued(t *testing.T) {
 	}
 }
 
+func TestCookiePath(t *testing.T) {
+	h := http.Header{}
+	New(balancing.Session{Name: "chat", Path: "/chat"}, "llm").Start(h, 7, true, time.Now())
+	if got := h.Get("Set-Cookie"); !strings.Contains(got, "; Path=/chat;") {
+		t.Errorf("the cookie is %q, want the path /chat", got)
+	}
+}
+
 func TestCookieAttributes(t *testing.T) {
 	for permanent, want := range map[bool]string{false: "Path=/; HttpOnly; Secure; SameSite=Lax", true: "Path=/; Max-Age=3600; HttpOnly; Secure; SameSite=Lax"} {
 		h := http.Header{"Set-Cookie": {"of=server"}}

@@ -45,7 +45,7 @@ func (r reader) addClientValidation(l *Listener) {
 	l.unresolved = cmp.Or(unresolved, l.unresolved)
 	if len(authorities.Authorities) == 0 {
 		// Reject the listener, because serving it without validation would give everyone access.
-		l.unsupported = report.New(gatewayv1.ListenerReasonNoValidCACertificate, "Client certificates cannot be validated: "+unresolved.Message)
+		l.refuseUnprotected(report.New(gatewayv1.ListenerReasonNoValidCACertificate, "Client certificates cannot be validated: "+unresolved.Message))
 		return
 	}
 	l.authorities = []ir.Secret{authorities}

@@ -71,6 +71,8 @@ type Listener struct {
 	// These fields record the problems in the listener's spec. Only unsupported and conflict prevent the listener from
 	// being accepted.
 	unsupported, conflict, unresolved, overlap report.Problem
+	// isUnprotected is true if the listener is unsupported because it asks for a protection that cannot be enforced.
+	isUnprotected bool
 }
 
 func (r reader) listener(p *Parent, spec *gatewayv1.Listener) *Listener {
@@ -93,8 +95,16 @@ func (r reader) listener(p *Parent, spec *gatewayv1.Listener) *Listener {
 	if l.hasTLS() {
 		r.addTLS(l)
 	}
+	if spec.Filters != nil && len(spec.Filters.Requests) > 0 {
+		l.refuseUnprotected(report.Newf(gatewayv1.ListenerReasonUnsupportedValue,
+			"filters: %q is not supported, so the listener is not served; remove all filters, and use a TokenPolicy to authenticate clients",
+			spec.Filters.Requests[0].Type))
+	}
 	return l
 }
+
+// refuseUnprotected rejects a listener that would otherwise serve clients without a protection that it asks for.
+func (l *Listener) refuseUnprotected(why report.Problem) { l.unsupported, l.isUnprotected = why, true }
 
 // allowedKinds returns the supported route kinds in a listener's allowedRoutes, and a problem that names any
 // unsupported kinds.
@@ -127,6 +137,12 @@ func hasKind(kinds []gatewayv1.RouteGroupKind, kind string) bool {
 }
 
 func (l *Listener) isAccepted() bool { return !l.unsupported.Found() && !l.conflict.Found() }
+
+// ownsHostname reports whether the listener gets the requests for its hostname on its port. An unprotected listener
+// does, so that a less specific listener does not serve those requests without the protection.
+func (l *Listener) ownsHostname() bool {
+	return l.isAccepted() || l.isUnprotected && !l.conflict.Found()
+}
 
 // lacksCertificate reports whether the listener terminates TLS but has no valid certificate, so that it cannot be
 // served.

@@ -49,7 +49,7 @@ func (l *Listener) socket() socket { return socket{l.Port, l.Protocol == gateway
 func openPorts(listeners []*Listener) (ports []Port, secrets []ir.Secret) {
 	sharing := map[socket]neighbors{}
 	for _, l := range listeners {
-		if l.isAccepted() {
+		if l.ownsHostname() {
 			sharing[l.socket()] = append(sharing[l.socket()], l)
 		}
 		if l.isServed() {
@@ -67,7 +67,7 @@ func openPorts(listeners []*Listener) (ports []Port, secrets []ir.Secret) {
 	return ports, secrets
 }
 
-// neighbors are the accepted listeners that share one port. Their hostnames all differ.
+// neighbors are the listeners that own a hostname on one port. Their hostnames all differ.
 type neighbors []*Listener
 
 // divide partitions the port's hostnames among its listeners, and returns the listeners' Tables.
@@ -115,7 +115,9 @@ func (n neighbors) shareTable() Table {
 	name := strconv.Itoa(int(n[0].Port))
 	t := Table{ID: n[0].Gateway.String() + "/" + name, Chain: ir.Chain{Table: name}}
 	for _, l := range n {
-		l.Table = t.ID
+		if l.isServed() {
+			l.Table = t.ID
+		}
 		t.Reserved = append(t.Reserved, n.reservedFor(l)...)
 	}
 	return t
@@ -123,7 +125,7 @@ func (n neighbors) shareTable() Table {
 
 func (n neighbors) tableOf(l *Listener) Table {
 	own := domainOf(l.Hostname)
-	if l.lacksCertificate() {
+	if !l.isServed() {
 		// Close this listener's connections, so that a less specific listener does not get them.
 		return Table{ID: l.ID, Chain: ir.Chain{Passthrough: true}, Reserved: []string{own}}
 	}

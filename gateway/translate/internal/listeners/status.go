@@ -118,6 +118,10 @@ func (r reader) acceptance(g *Gateway) []metav1.Condition {
 			return []metav1.Condition{report.False(accepted, report.Newf(gatewayv1.GatewayReasonUnsupportedAddress,
 				"spec.addresses[%d]: the type %q is not supported; use IPAddress", i, *a.Type), g.Generation)}
 		}
+		if a.Routability != gatewayv1.GatewayAddressRoutabilityDefault && a.Routability != gatewayv1.GatewayAddressRoutabilityCluster {
+			return []metav1.Condition{report.False(accepted, report.Newf(gatewayv1.GatewayReasonUnsupportedAddress,
+				"spec.addresses[%d]: the routability %q is not supported; use Cluster, or remove the field", i, a.Routability), g.Generation)}
+		}
 	}
 	list := g.quote(func(l *Listener) bool { return !l.isAccepted() })
 	invalid := report.Newf(gatewayv1.GatewayReasonListenersNotValid, "These listeners are not accepted: %s; see their conditions", list)

@@ -42,8 +42,8 @@ func (r reader) addTLS(l *Listener) {
 		r.addClientValidation(l)
 	}
 	if l.Parent.Kind == objectindex.Gateway && slices.Contains(r.cluster.FrontendValidations.Get(l.Gateway), l.spec.Name) {
-		l.unsupported = report.New(gatewayv1.ListenerReasonUnsupportedValue,
-			"tls.frontendValidation cannot be enforced, so the listener is not served; install Gateway API 1.4 or later, and use spec.tls.frontend")
+		l.refuseUnprotected(report.New(gatewayv1.ListenerReasonUnsupportedValue,
+			"tls.frontendValidation cannot be enforced, so the listener is not served; install Gateway API 1.4 or later, and use spec.tls.frontend"))
 	}
 }
 
