@@ -8,10 +8,12 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/drainhook"
 	"github.com/gangway-serving/gangway/plan/internal/templatematch"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -112,12 +114,31 @@ func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 // the details of the weights, because any release may have created the Pod.
 func matchPod(r *state.Replica, p *state.Pod, rev *state.Revision) int {
 	wanted, actual := essentialPod(r, p, rev), p.Pod
+	drainhook.Add(wanted, drainSeconds(actual, wanted)) // The hook has extended the template's grace period.
 	if rev.Template.Weights != nil {
 		actual = actual.DeepCopy()
 		children.RemoveWeightsDetails(&wanted.Spec)
 		children.RemoveWeightsDetails(&actual.Spec)
 	}
 	return templatematch.Match(wanted, actual)
+}
+
+// drainSeconds returns the duration of the drain hook that Gangway has added to a Pod, or 0. plain is the same Pod without
+// that hook.
+func drainSeconds(pod, plain *corev1.Pod) int64 {
+	if !metav1.HasAnnotation(pod.ObjectMeta, names.AnnotationDrainHook) {
+		return 0
+	}
+	preStop := func(c corev1.Container) *corev1.LifecycleHandler {
+		return ptr.Deref(c.Lifecycle, corev1.Lifecycle{}).PreStop
+	}
+	for _, c := range pod.Spec.Containers {
+		hadNoHook := slices.ContainsFunc(plain.Spec.Containers, func(own corev1.Container) bool { return own.Name == c.Name && preStop(own) == nil })
+		if hook := preStop(c); hadNoHook && hook != nil && hook.Sleep != nil {
+			return hook.Sleep.Seconds
+		}
+	}
+	return 0
 }
 
 // essentialPod builds the Pod that a revision would produce, for comparison with an existing Pod. It omits the fields
