@@ -17,6 +17,7 @@ updates:
   - /hack/tools/collector
   - /hack/tools/generators
   - /hack/tools/golangci-lint
+  - /hack/tools/goreleaser
   - /hack/tools/kind
   - /hack/tools/kubernetes
   - /hack/tools/kueue

@@ -30,11 +30,12 @@ bin/wasm/redact.wasm: $(wildcard $(PLUGINS)/redact/Cargo.* $(PLUGINS)/redact/src
 $(PLUGINS)/node_modules/.package-lock.json: $(PLUGINS)/package-lock.json | need-npm
 	@npm --prefix=$(PLUGINS) ci --prefer-offline --no-audit
 
-release: ## Build the archives of kubectl gangway for all platforms in dist/release; optional: VERSION=v0.1.0
-	@go -C hack/release run . -version=$(VERSION)
+release: ## Build the archives of kubectl gangway for all platforms in dist/release; optional: VERSION=v0.1.0, PLATFORMS=
+	@$(PROVIDE) goreleaser
+	@PATH="$(ASSETS):$$PATH" go -C hack/release run . -version=$(VERSION) $(if $(PLATFORMS),-platforms=$(PLATFORMS))
 
 publish: need-git ## Publish the tag of this commit: image, chart and files; REGISTRY=HOST/PATH, optional: GITHUB=OWNER/NAME gets the files, VERSION=TAG, PLATFORMS=
-	@$(PROVIDE) helm
+	@$(PROVIDE) helm goreleaser
 	@PATH="$(ASSETS):$$PATH" go -C hack/release run . -publish -registry="$${REGISTRY-}" -github="$${GITHUB-}" -version="$${VERSION-}" $(if $(PLATFORMS),-platforms=$(PLATFORMS))
 
 pictures: programs build ## Draw the pictures of the documentation from new runs on the local cluster; the console and the dashboard require root

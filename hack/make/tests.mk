@@ -64,7 +64,7 @@ unit-hack: compatibility need-git ## After compatibility: test the chart and the
 	@status=0; for module in chart image; do (cd hack/$$module && $(GOTEST) -count=1 ./...) || status=1; done; exit $$status
 
 unit-release: need-git ## Test the archives of a release, their installation with krew, and publishing
-	@$(PROVIDE) helm
+	@$(PROVIDE) helm goreleaser
 	cd hack/release && PATH="$(ASSETS):$$PATH" $(GOTEST) -count=1 ./...
 
 # Go's test cache does not notice changes of the CRDs that TestMain reads. No main scenario needs squid, so that make test
@@ -149,7 +149,8 @@ e2e-sglang-ranks: need-root sglang programs build need-iproute ## Data-parallel 
 	$(GOTEST) -count=1 -v ./e2e/gateway -run='^TestSGLangWithRanks$$'
 
 e2e-installed: need-root need-git need-iproute need-assets ## Install the plugin with go install and from its archive, and open the console without a network; requires root
-	go -C hack/release run . -platforms=$$(go env GOOS)/$$(go env GOARCH)
+	@$(PROVIDE) goreleaser
+	PATH="$(ASSETS):$$PATH" go -C hack/release run . -platforms=$$(go env GOOS)/$$(go env GOARCH)
 	$(GOTEST) -tags=installed -count=1 -v -run=TestInstalledPlugin ./cmd/kubectl-gangway \
 	  -exec='unshare --net bash -c "ip link set lo up && exec $$0 $$@"'
 

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"golang.org/x/mod/module"
 )
 
 // compilerFlags replace the compiler's flags in GOFLAGS, by tool module.
@@ -89,11 +91,17 @@ func (p *provider) build(ctx context.Context, targets []target) (err error) {
 		return err
 	}
 	for _, t := range targets {
-		if err := os.Rename(filepath.Join(out, path.Base(t.pkg)), p.cached(t)); err != nil {
+		if err := os.Rename(filepath.Join(out, builtName(t.pkg)), p.cached(t)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// builtName returns the name that go build gives to the program of a package, which omits a major version.
+func builtName(pkg string) string {
+	prefix, _, _ := module.SplitPathVersion(pkg)
+	return path.Base(prefix)
 }
 
 // buildGangway builds packages of the repository's own module into bin.

@@ -158,6 +158,12 @@ var catalogue = []program{
 		pkg:   "github.com/rhysd/actionlint/cmd/actionlint",
 		conda: "actionlint",
 	},
+	{
+		name: "goreleaser", module: "goreleaser", versionOf: "github.com/goreleaser/goreleaser/v2",
+		pkg:   "github.com/goreleaser/goreleaser/v2",
+		image: "docker.io/goreleaser/goreleaser",
+		conda: "goreleaser",
+	},
 	// The nodes of the kind cluster.
 	kubernetes(newestKubernetes, "kube-proxy", ""),
 	unpublished(kubernetes(newestKubernetes, "kubeadm", "")),

@@ -1,12 +1,16 @@
 package main
 
 import (
+	"archive/tar"
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -47,6 +51,27 @@ func buildChart(r release, image v1.Hash) (artifact, file, error) {
 	}
 	chart, err := chartArtifact(r.chart, metadata, content)
 	return chart, file{name: "gangway-" + r.chart.TagStr() + ".tgz", content: content}, err
+}
+
+// packTar returns an archive that depends only on the arguments, and not on the user and the umask of the build.
+func packTar(files []file, modified time.Time) ([]byte, error) {
+	var out bytes.Buffer
+	compressed, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
+	if err != nil {
+		return nil, err
+	}
+	w := tar.NewWriter(compressed)
+	for _, f := range files {
+		header := &tar.Header{Name: f.name, Mode: 0o644, ModTime: modified, Size: int64(len(f.content))}
+		if err := w.WriteHeader(header); err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(f.content); err != nil {
+			return nil, err
+		}
+	}
+	err = errors.Join(w.Close(), compressed.Close())
+	return out.Bytes(), err
 }
 
 // chartMetadata returns Chart.yaml with the versions and the image of a release.

@@ -31,7 +31,6 @@ func buildImage(ctx context.Context, r release, out io.Writer) (artifact, []file
 		names = append(names, target.String())
 	}
 	cmd := exec.CommandContext(ctx, "go", "-C", "hack/image", "run", ".", "-platforms="+strings.Join(names, ","))
-	cmd.Env = append(os.Environ(), "GOOS=", "GOARCH=") // The builder itself runs on this machine.
 	cmd.Stdout, cmd.Stderr = out, os.Stderr
 	if err := cmd.Run(); err != nil {
 		return artifact{}, nil, fmt.Errorf("build the image: %w", err)

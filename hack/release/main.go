@@ -10,6 +10,7 @@
 // With -publish, it builds the tag of the current commit, and adds the chart, install.yaml and the SBOMs of the image.
 // It pushes the image and the chart to -registry, and uploads the files to -github.
 //
+// GoReleaser, which must be on PATH, builds the archives and uploads the files.
 // The same commit, options and Go release always give the same bytes.
 package main
 

@@ -4,24 +4,21 @@ import (
 	"archive/zip"
 	"bytes"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 )
 
 // TestRelease unpacks and runs the release for the platform of the test, and installs it with krew.
 func TestRelease(t *testing.T) {
-	for _, key := range []string{"GOOS", "GOARCH", "CGO_ENABLED"} {
-		t.Setenv(key, os.Getenv(key)) // The build changes them.
-	}
 	krew := filepath.Join(t.TempDir(), "krew")
 	execute(t, "go", "build", "-o", krew, "sigs.k8s.io/krew/cmd/krew")
 	t.Chdir(filepath.Join("..", ".."))
-	if err := run(t.Context(), options{version: "v0.1.0-test", platforms: runtime.GOOS + "/" + runtime.GOARCH}, io.Discard); err != nil {
+	if err := run(t.Context(), options{version: "v0.1.0-test", platforms: runtime.GOOS + "/" + runtime.GOARCH}, t.Output()); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dist)
@@ -37,7 +34,7 @@ func TestRelease(t *testing.T) {
 		if got := execute(t, program, "--version"); !strings.Contains(got, version) {
 			t.Errorf("the version is %q, want %q", got, version)
 		}
-		if got := execute(t, completion, "rest"); !strings.HasPrefix(got, "restart") {
+		if got := execute(t, "kubectl_complete-gangway", "rest"); !strings.HasPrefix(got, "restart") {
 			t.Errorf("the completion of rest is %q, want restart", got)
 		}
 		for file, want := range map[string]string{
@@ -74,25 +71,18 @@ func execute(t *testing.T, command string, args ...string) string {
 }
 
 func TestArchiveForWindows(t *testing.T) {
-	files := []file{{name: "LICENSE", content: []byte("text")}, {name: "kubectl-gangway.exe", content: []byte("program"), executable: true}}
-	content, err := pack(files, platform{"windows", "amd64"}.extension(), time.Unix(1e9, 0))
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, want := range files {
-		f, err := r.File[i].Open()
-		if err != nil {
-			t.Fatal(err)
-		}
-		got, err := io.ReadAll(f)
-		if err != nil || !bytes.Equal(got, want.content) || r.File[i].Name != want.name || r.File[i].Mode() != want.mode() {
-			t.Errorf("got %s %v %q (%v), want %+v", r.File[i].Name, r.File[i].Mode(), got, err, want)
-		}
-	}
+	tinyGangway(t)
+	must(t, run(t.Context(), options{version: "v0.1.0", platforms: "windows/amd64"}, t.Output()))
+	t.Chdir(dist)
+	const name = "kubectl-gangway_v0.1.0_windows_amd64.zip"
+	archive, err := zip.OpenReader(name)
+	must(t, err)
+	defer archive.Close()
+	files, err := fs.Glob(archive, "*")
+	must(t, err)
+	wantEqual(t, files, "LICENSE", "kubectl-gangway.cdx.json", "kubectl-gangway.exe", "licenses")
+	wantEqual(t, strings.Fields(shell(t, "grep -E ' (uri|bin):' gangway.yaml | tr -d ' ' | sed s/^-// | sort")),
+		"bin:kubectl-gangway.exe", "uri:https://github.com/"+upstream+"/releases/download/v0.1.0/"+name)
 }
 
 func TestVersionOfCommit(t *testing.T) {

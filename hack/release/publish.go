@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 
 	"github.com/google/go-containerregistry/pkg/name"
@@ -31,11 +32,6 @@ func publish(ctx context.Context, o options, s source, targets []platform, out i
 	if err := checkPushAccess(r.image, r.chart); err != nil {
 		return err
 	}
-	if r.github != "" {
-		if err := checkGitHubTag(ctx, r); err != nil {
-			return err
-		}
-	}
 	var files []file
 	var pushed []artifact
 	err = inCloneOf(ctx, r.version, func() error {
@@ -52,13 +48,15 @@ func publish(ctx context.Context, o options, s source, targets []platform, out i
 		return err
 	}
 	if r.github != "" {
-		if err := uploadToGitHub(ctx, r, out); err != nil {
+		if err := uploadToGitHub(ctx, r, files, out); err != nil {
 			return err
 		}
 	}
 	fmt.Fprintf(out, "install it with:\n  %s\n", r.installCommand())
 	return nil
 }
+
+var repositoryName = regexp.MustCompile(`^[\w.-]+/[\w.-]+$`)
 
 // newRelease checks the options and the state of the repository.
 func newRelease(ctx context.Context, o options, s source, targets []platform) (release, error) {
@@ -67,6 +65,12 @@ func newRelease(ctx context.Context, o options, s source, targets []platform) (r
 	}
 	if len(imagePlatforms(targets)) == 0 {
 		return release{}, fmt.Errorf("PLATFORMS is %s, but the image needs Linux: add linux/amd64 or linux/arm64", o.platforms)
+	}
+	if o.github != "" && !repositoryName.MatchString(o.github) {
+		return release{}, fmt.Errorf("GITHUB %q is invalid: use OWNER/NAME, as in GITHUB=%s", o.github, upstream)
+	}
+	if o.github != "" && os.Getenv("GITHUB_TOKEN") == "" {
+		return release{}, fmt.Errorf("GITHUB_TOKEN is not set: set it to a token that can create releases in %s, such as the output of `gh auth token`", o.github)
 	}
 	r := release{source: s, targets: targets, github: o.github}
 	var err error

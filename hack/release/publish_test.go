@@ -31,7 +31,7 @@ func TestPublish(t *testing.T) {
 	o := options{publish: true, version: version, registry: server.host + "/team", platforms: "linux/amd64,linux/arm64"}
 
 	server.refusesCharts.Store(true)
-	wantError(t, run(t.Context(), o, io.Discard), "run the command again")
+	wantError(t, run(t.Context(), o, t.Output()), "run the command again")
 	server.refusesCharts.Store(false)
 	must(t, run(t.Context(), o, io.Discard))
 
@@ -174,13 +174,10 @@ func startRegistry(t *testing.T) *testRegistry {
 // tinyGangway changes to a repository with Gangway's chart and image builder, and with programs that compile in seconds.
 func tinyGangway(t *testing.T) {
 	t.Helper()
-	for _, key := range []string{"GOOS", "GOARCH", "CGO_ENABLED"} {
-		t.Setenv(key, os.Getenv(key)) // The build changes them.
-	}
 	dir := t.TempDir()
 	must(t, os.CopyFS(dir, os.DirFS("../image/testdata/program")))
 	must(t, os.CopyFS(filepath.Join(dir, "cmd", program), os.DirFS("../image/testdata/program/cmd/gangway")))
-	shell(t, "tar -C ../.. -c .gitignore Dockerfile LICENSE charts config/manager hack/image | tar -x -C "+dir)
+	shell(t, "tar -C ../.. -c .gitignore Dockerfile LICENSE charts config/manager hack/image hack/release | tar -x -C "+dir)
 	newRepository(t, dir)
 }
 
