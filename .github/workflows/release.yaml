@@ -24,11 +24,11 @@ jobs:
       id-token: write # to sign the attestation
       attestations: write # to store it
     steps:
-    - uses: actions/checkout@v6
+    - uses: actions/checkout@v7
       with:
         fetch-depth: 0
         persist-credentials: false
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version: "1.27"
         check-latest: true
@@ -45,7 +45,7 @@ jobs:
         REGISTRY: ${{ vars.REGISTRY_HOST }}/${{ vars.REGISTRY_PATH }}
         VERSION: ${{ github.ref_name }}
         GITHUB: ${{ github.repository }}
-        GH_TOKEN: ${{ github.token }}
+        GITHUB_TOKEN: ${{ github.token }}
     # Without a predicate, this action attests build provenance. The file lists the image, the chart and the release's files.
     - uses: actions/attest@v4
       with:
