@@ -13,7 +13,7 @@ has() { [[ $'\n'$apis == *$'\n'"$1"/* ]]; }
 
 has scheduling.volcano.sh || missing Volcano \
   "the Pods of a ModelServing stay Pending unless it has schedulerName: default-scheduler, which has gangs only in Kubernetes 1.37. To install it:" \
-  "helm install volcano volcano --repo https://volcano-sh.github.io/helm-charts --version 1.14.x --namespace volcano-system --create-namespace --wait"
+  "helm install volcano volcano --repo https://volcano-sh.github.io/helm-charts --version 1.15.x --namespace volcano-system --create-namespace --wait"
 
 classes=
 if has gateway.networking.k8s.io; then
