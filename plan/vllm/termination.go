@@ -12,11 +12,6 @@ import (
 )
 
 const (
-	// endpointSeconds is the time that a Gateway needs to remove the endpoint of a terminating Pod.
-	endpointSeconds = 5
-	// defaultDrainSeconds is how long a Pod sleeps before SIGTERM if its vLLM version is not known to wait for open
-	// requests.
-	defaultDrainSeconds = 30
 	// defaultMaxDrainSeconds is the default for gatewayRef.maxDrainSeconds, which is the same as for a ModelServing.
 	defaultMaxDrainSeconds = 600
 	// frozenSeconds is how long drainHook waits for an engine that makes no progress. The requests of such an engine
@@ -44,7 +39,7 @@ type termination struct {
 
 func newTermination(s *v1alpha1.VLLMServiceSpec, waitsForRequests bool) termination {
 	arg, inExtraArgs := vllmspec.ShutdownArgument(s)
-	t := termination{sleepSeconds: endpointSeconds, inExtraArgs: inExtraArgs}
+	t := termination{sleepSeconds: int64(vllmspec.DrainSeconds(s)), inExtraArgs: inExtraArgs}
 	switch {
 	case s.ShutdownTimeoutSeconds != nil:
 		t.shutdownSeconds = int64(*s.ShutdownTimeoutSeconds)
@@ -55,13 +50,6 @@ func newTermination(s *v1alpha1.VLLMServiceSpec, waitsForRequests bool) terminat
 		}
 	case engine.VLLMShutdownSupport(s.Image) == engine.Supported:
 		t.shutdownSeconds = engine.ShutdownSeconds
-	default:
-		// This vLLM version may not wait for its requests, so the Pod sleeps longer. It does so even without a
-		// gatewayRef, so that adding one does not restart Pods.
-		t.sleepSeconds = defaultDrainSeconds
-	}
-	if ref := s.GatewayRef; ref != nil && ref.DrainSeconds != nil {
-		t.sleepSeconds = int64(*ref.DrainSeconds)
 	}
 	if waitsForRequests && t.sleepSeconds > 0 {
 		t.maxDrainSeconds = defaultMaxDrainSeconds

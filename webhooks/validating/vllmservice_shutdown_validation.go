@@ -35,7 +35,7 @@ func validateShutdown(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) fiel
 	errs := notNegative(timeout, spec.Child("shutdownTimeoutSeconds"))
 	if ref := s.GatewayRef; ref != nil {
 		errs = append(errs, notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), spec.Child("gatewayRef", "drainSeconds"))...)
-		errs = append(errs, validateMaxDrain(ptr.Deref(ref.MaxDrainSeconds, 0), ptr.Deref(ref.DrainSeconds, 0), spec.Child("gatewayRef"))...)
+		errs = append(errs, validateMaxDrain(ptr.Deref(ref.MaxDrainSeconds, 0), vllmspec.DrainSeconds(s), spec.Child("gatewayRef"))...)
 	}
 	arg, found := vllmspec.ShutdownArgument(s)
 	if !found {

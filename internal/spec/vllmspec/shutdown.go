@@ -8,6 +8,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
+const (
+	// endpointSeconds is the time that a Gateway needs to remove the endpoint of a terminating Pod.
+	endpointSeconds = 5
+	// longDrainSeconds is for a vLLM version that is not known to wait for its open requests. It also applies without a
+	// gatewayRef, so that adding one does not restart Pods.
+	longDrainSeconds = 30
+)
+
+// DrainSeconds returns how long a terminating Pod sleeps before SIGTERM, which is gatewayRef.drainSeconds or its default.
+func DrainSeconds(s *v1alpha1.VLLMServiceSpec) int32 {
+	if ref := s.GatewayRef; ref != nil && ref.DrainSeconds != nil {
+		return *ref.DrainSeconds
+	}
+	_, inExtraArgs := ShutdownArgument(s)
+	if s.ShutdownTimeoutSeconds != nil || inExtraArgs || engine.VLLMShutdownSupport(s.Image) == engine.Supported {
+		return endpointSeconds
+	}
+	return longDrainSeconds
+}
+
 // Argument is an occurrence of --shutdown-timeout in extraArgs.
 type Argument struct {
 	Index int

@@ -140,6 +140,14 @@ var gatewayEntries = []entry{
 		advice: ways{`use one of GET, HEAD, POST`: `ref.cors.allowMethods: [POST]`},
 	},
 	{
+		rule: "max-drain", given: given(vllmService, `ref.maxDrainSeconds: 4`), harm: drainsTooLong, because: "5 s",
+		advice: ways{`raise maxDrainSeconds`: `ref.maxDrainSeconds: 5`, `lower drainSeconds`: `ref.drainSeconds: 4`, `use 0`: `ref.maxDrainSeconds: 0`},
+	},
+	{
+		rule: "max-drain", given: given(vllmService, `spec.image: "vllm/vllm-openai:v0.17.0", ref.maxDrainSeconds: 10`), harm: drainsTooLong, because: "30 s",
+		advice: ways{`raise maxDrainSeconds`: `ref.maxDrainSeconds: 30`, `lower drainSeconds`: `ref.drainSeconds: 10`, `use 0`: `ref.maxDrainSeconds: 0`},
+	},
+	{
 		rule: "max-drain", given: given(vllmService, `ref.drainSeconds: 30, ref.maxDrainSeconds: 10`), harm: drainsTooLong, because: "30 s",
 		advice: ways{`raise maxDrainSeconds`: `ref.maxDrainSeconds: 30`, `lower drainSeconds`: `ref.drainSeconds: 10`, `use 0`: `ref.maxDrainSeconds: 0`},
 	},
