@@ -42,7 +42,8 @@ func (ns *namespace) createdObjects(t *testing.T) map[string]any {
 			}
 			spec := o.Object["spec"].(map[string]any)
 			removeAssignedFields(spec)
-			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "gangway.dev/applied") // A hash that covers UIDs.
+			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "gangway.dev/applied")      // A hash that covers UIDs.
+			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "gangway.dev/pod-template") // A compressed copy of the spec.
 			objects[kind.Kind+" "+o.GetName()] = map[string]any{"labels": o.GetLabels(), "annotations": o.GetAnnotations(), "spec": spec}
 		}
 	}
