@@ -36,7 +36,7 @@ func newOtherVersions(live client.Reader, controller gatewayv1.GatewayController
 // restore replaces the objects in r that may have lost such fields.
 func (v *otherVersions) restore(ctx context.Context, r *input.Resources) error {
 	if !slices.Equal(v.classes, r.GatewayClasses) {
-		v.classes, v.gateways.input = r.GatewayClasses, nil // Other Gateways may now be ours.
+		v.classes, v.gateways.isStale = r.GatewayClasses, true // Other Gateways may now be ours.
 	}
 	var errs [4]error
 	r.Gateways, errs[0] = v.gateways.objects(ctx, v.live, r.Gateways, v.isGatewayIncomplete, v.restoreGateway)

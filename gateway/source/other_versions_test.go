@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/translate/input"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -179,4 +180,19 @@ func TestRereader(t *testing.T) {
 	expect("a forbidden namespace", 1, changed, "restored", "complete")
 	live.err = apierrors.NewNotFound(schema.GroupResource{}, "")
 	expect("a deleted object", 1, changed, "complete")
+	live.err = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no RoleBinding"))
+	expect("a forbidden namespace again", 1, []*gatewayv1.HTTPRoute{first, complete}, "complete")
+	expect("no objects are left", 0, nil)
+}
+
+func TestLastGatewayIsDeletedTogetherWithItsClass(t *testing.T) {
+	v := newOtherVersions(&countingReader{}, "example.com/controller")
+	before := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{{}}, Gateways: []*gatewayv1.Gateway{{}}}
+	after := &input.Resources{}
+	if err := errors.Join(v.restore(t.Context(), before), v.restore(t.Context(), after)); err != nil {
+		t.Fatal(err)
+	}
+	if len(after.Gateways) > 0 {
+		t.Error("the deleted Gateway is still translated")
+	}
 }

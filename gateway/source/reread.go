@@ -26,6 +26,8 @@ type rereader[T objectPointer] struct {
 	// input and output are the argument and the result of the last complete call of objects.
 	input, output []T
 	byUID         map[types.UID]reread[T]
+	// isStale is true if output must be computed again even for the same input.
+	isStale bool
 }
 
 // reread is the result of reading an informer's object again. The result is nil if the object was deleted.
@@ -36,7 +38,7 @@ type reread[T objectPointer] struct{ cached, result T }
 func (r *rereader[T]) objects(
 	ctx context.Context, live client.Reader, cached []T, isIncomplete func(T) bool, restore func(T, map[string]any),
 ) ([]T, error) {
-	if slices.Equal(cached, r.input) {
+	if !r.isStale && slices.Equal(cached, r.input) {
 		return r.output, nil
 	}
 	if !slices.ContainsFunc(cached, isIncomplete) {
@@ -57,7 +59,7 @@ func (r *rereader[T]) objects(
 			case apierrors.IsForbidden(err):
 				// A team has removed Gangway's RoleBinding, which must not stop the translation for other teams. Keep
 				// the previous version of the object, and try again in the next translation.
-				next.input = nil
+				next.isStale = true
 			case err != nil:
 				return nil, fmt.Errorf("read all fields of %s %s/%s: %w", kindOf[T](), o.GetNamespace(), o.GetName(), err)
 			default:
