@@ -26,12 +26,19 @@ func BeginsWithObject(data []byte) bool {
 func IsWideJSON(data []byte) bool {
 	// These encodings pad each ASCII character with zero bytes.
 	const padding = "\x00" + whiteSpace
-	data = bytes.TrimLeft(data, "\x00")
-	data = bytes.TrimPrefix(bytes.TrimPrefix(data, []byte("\xff\xfe")), []byte("\xfe\xff"))
-	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(data, padding), []byte("{\x00"))
-	rest = bytes.TrimLeft(rest, padding)
+	rest := bytes.TrimLeft(data, "\x00")
+	rest = bytes.TrimPrefix(bytes.TrimPrefix(rest, []byte("\xff\xfe")), []byte("\xfe\xff"))
+	rest, isObject := bytes.CutPrefix(bytes.TrimLeft(rest, padding), []byte("{\x00"))
+	if !isObject {
+		return false
+	}
 	// Raw audio can begin with a brace and a zero too, so the next character must also fit.
-	return isObject && (bytes.HasPrefix(rest, []byte("\"\x00")) || bytes.HasPrefix(rest, []byte("}")))
+	rest = bytes.TrimLeft(rest, padding)
+	quote := "\"\x00"
+	if isBigEndian := (len(data)-len(rest))%2 == 1; isBigEndian {
+		quote = `"` // The next byte belongs to the first character of the key, which need not be ASCII.
+	}
+	return bytes.HasPrefix(rest, []byte(quote)) || bytes.HasPrefix(rest, []byte("}"))
 }
 
 // HasInvalidUTF8 reports whether a body begins like a JSON object, but is not valid UTF-8.

@@ -1,10 +1,28 @@
 package payload
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/encoding/unicode/utf32"
 )
+
+func TestIsWideJSON(t *testing.T) {
+	for _, e := range slices.Concat(unicode.All, utf32.All) {
+		for _, text := range []string{`{"model":"a"}`, `{"舷":1,"model":"a"}`, " {\n\"🚢\":1}", `{ }`} {
+			data, err := e.NewEncoder().Bytes([]byte(text))
+			if isWide := e != unicode.UTF8; err != nil || IsWideJSON(data) != isWide {
+				t.Errorf("%q in %v: want %t, error %v", text, e, isWide, err)
+			}
+		}
+	}
+	if audio := "\x00\x00{\x00\"\x01"; IsWideJSON([]byte(audio)) {
+		t.Errorf("%q counts as JSON", audio)
+	}
+}
 
 // The vectorized check works in blocks, so the padding moves the text across their edges.
 func FuzzHasInvalidUTF8(f *testing.F) {
