@@ -121,7 +121,7 @@ func OfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, classes [
 }
 
 // templateHash returns a hash that changes when a VLLMService's Pods are edited or restarted. It is stored with
-// backoffs, so an upgrade of Gangway must not change it.
+// backoffs, so it covers the user's settings rather than the generated template, which an upgrade can change.
 func templateHash(v *aiinfrav1alpha1.VLLMService) string {
 	hashed := []any{vllm.PodSettings(&v.Spec)}
 	if v.Status.RestartedAt != "" {

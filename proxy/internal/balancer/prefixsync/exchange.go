@@ -45,8 +45,8 @@ type Notice struct {
 	Prompt *prefix.Prompt `json:"prompt,omitempty"`
 	// TellsEnd accompanies every Prompt. Without it, a proxy Pod of 0.9 would treat the call as ended.
 	TellsEnd bool `json:"tellsEnd,omitempty"`
-	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. Both
-	// promise a later notice in which Ended is set.
+	// Occupies is set instead of Prompt for a call that matters only because it occupies engine slots. A notice with
+	// Prompt or Occupies is followed by one in which Ended is set.
 	Occupies bool `json:"occupies,omitempty"`
 	// Further is the number of sequences that the call has in addition to its first. It accompanies Prompt or Occupies.
 	Further int `json:"further,omitempty"`

@@ -36,8 +36,8 @@ import (
 // Each page has a counterpart for users, such as
 // gangway:usage:users:refunded:{GATEWAY:2026-12-29}. Its fields are POLICY USER CLIENT, where USER is escaped as in a
 // URL path. The roster gangway:usage:users:roster:{2026-12} has such a field, with an empty value, for each named user
-// of a month. Its field #POLICY CLIENT holds the number of a client's users. If the listed spelling is not canonical,
-// the field #=POLICY USER CLIENT marks the canonical name as listed.
+// of a month. Its field #POLICY CLIENT holds the number of a client's users. Releases up to 0.9 also listed spellings
+// that are not canonical, and marked the canonical name as listed with the field #=POLICY USER CLIENT.
 //
 // The hash gangway:usage:background:{ID} holds the Bill of a background response as JSON, in the field bill. Once a
 // fetch has corrected that bill, the field claim holds the correction's token. A bill with a user is stored in the
