@@ -17,25 +17,28 @@ import (
 var releaseCommit = regexp.MustCompile("(?m)^Commit `(\\w+)`")
 
 // ForEachRelease runs a subtest for each release for which hack/record-release.sh has recorded a file with the given
-// name. The subtest gets the file's content.
+// name. The subtest gets the file's content. All releases except the last one are variants.
 func ForEachRelease(t *testing.T, name string, test func(t *testing.T, recorded []byte)) {
 	t.Helper()
 	ForEachRecord(t, name, func(t *testing.T, read func(string) []byte) { test(t, read(name)) })
 }
 
 // ForEachRecord runs a subtest for each release whose recorded files include one with the given name. The subtest can
-// call read to get any file recorded for that release.
+// call read to get any file recorded for that release. All releases except the last one are variants.
 func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(name string) []byte)) {
 	t.Helper()
-	for _, dir := range recordDirs(t) {
+	for i, dir := range recordDirs(t) {
 		_, err := os.Stat(filepath.Join(dir, name))
-		if errors.Is(err, fs.ErrNotExist) {
+		if i > 0 && errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 		t.Run(filepath.Base(dir), func(t *testing.T) {
+			if i > 0 {
+				Variant(t)
+			}
 			test(t, readerOf(t, dir))
 		})
 	}
