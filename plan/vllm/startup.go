@@ -32,11 +32,9 @@ func analyzeStartup(s Snapshot, faults []action.Fault, now time.Time) (swapstart
 	if s.swap == nil || serves(s) {
 		return swapstartup.Analysis{}, 0
 	}
-	template, _ := json.Marshal(Deployment(s.VLLMService).Spec.Template) // Encoding cannot fail, because all values were decoded from JSON.
-	template = append(template, restartedAt(s)...)                       // Failures from before a restart do not count.
 	active, rejection := activePods(s), findRejection(s, faults)
 	seen := swapstartup.Observed{
-		TemplateHash: revision.Hash(template, nil), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
+		TemplateHash: startupHash(s), Deadline: time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second,
 		WasDown:       s.VLLMService.Status.ReadyReplicas == 0,
 		HasAllPods:    len(active) >= int(ptr.Deref(s.VLLMService.Spec.Replicas, 1)) || capacity.IsQuotaRefusal(rejection),
 		IsPlaced:      slices.ContainsFunc(active, podstate.HasNode),
@@ -66,6 +64,14 @@ func analyzeStartup(s Snapshot, faults []action.Fault, now time.Time) (swapstart
 	clock := &facts.Clock{Now: now}
 	verdict := swapstartup.Analyze(s.lastSwapStatus().Start, seen, clock)
 	return verdict, clock.RequeueAfter
+}
+
+// startupHash identifies the Pods whose failures count toward one startup. It changes when the user edits the Pods or
+// their weights, or restarts the model.
+func startupHash(s Snapshot) string {
+	src := sourceWithWeights(s.VLLMService, s.download.Commit, s.download.Choice)
+	template, _ := json.Marshal(src.template(s.download.Bytes)) // API types can always be encoded.
+	return revision.Hash(append(template, restartedAt(s)...), nil)
 }
 
 // restartedAt returns the new status.restartedAt. That field tells the control plane about a restart, because the

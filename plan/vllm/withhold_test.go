@@ -2,6 +2,7 @@ package vllm
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -160,6 +161,23 @@ func TestRestartClearsAFailedStartup(t *testing.T) {
 	expectAsleep(t, s, time.Minute, swapstate.ReasonFailedToStart)
 
 	s.Deployment.Spec.Template.Annotations = map[string]string{podmeta.AnnotationRestartedAt: "2027-01-01T00:00:00Z"}
+	s.Deployment.Generation++
+	expectAsleep(t, s, 2*time.Minute, workloadv1alpha1.ReasonAwake)
+}
+
+func TestNewWeightsClearAFailedStartup(t *testing.T) {
+	s := turnSnapshot("a")
+	useWeights := func(commit string) {
+		s.VLLMService.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model", Revision: commit}
+		s.VLLMService.Status.Weights = []workloadv1alpha1.WeightsStatus{{Model: "org/model", Revision: commit, Commit: commit}}
+		s.Deployment, _ = deploymentUpdate(decide(s, nil, woke))
+	}
+	useWeights(strings.Repeat("a", 40))
+	s.Pods[0].Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull"}}}}
+	expectAsleep(t, s, 0, workloadv1alpha1.ReasonAwake)
+	expectAsleep(t, s, time.Minute, swapstate.ReasonFailedToStart)
+
+	useWeights(strings.Repeat("b", 40))
 	s.Deployment.Generation++
 	expectAsleep(t, s, 2*time.Minute, workloadv1alpha1.ReasonAwake)
 }
