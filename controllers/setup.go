@@ -41,7 +41,6 @@ type Options struct {
 	// RevisionHashes writes hashes instead of names to status.currentRevision and status.updateRevision.
 	RevisionHashes bool
 	// Kueue submits the Pods of models with the label kueue.x-k8s.io/queue-name to Kueue.
-	// Since: Gangway 0.8.0.
 	Kueue bool
 }
 

@@ -33,7 +33,7 @@ type Options struct {
 	// MemoryLimit is the manager's memory limit in bytes. A ModelServing is rejected if tracking its Pods would need
 	// more memory. Zero means no limit.
 	MemoryLimit int64
-	// Kueue is true if the Kueue integration is enabled. It must match controllers.Options.Kueue. Since: Gangway 0.8.0.
+	// Kueue is true if the Kueue integration is enabled. It must match controllers.Options.Kueue.
 	Kueue bool
 }
 

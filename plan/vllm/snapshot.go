@@ -59,7 +59,7 @@ type Snapshot struct {
 	// Weights holds the observed state of the download for spec.weights.
 	Weights weightsjob.Observed
 
-	// Kueue holds the observed Kueue state that concerns the model. Since: Gangway 0.8.0.
+	// Kueue holds the observed Kueue state that concerns the model.
 	Kueue kueue.ForDeployment
 	// RunningReplicaSets holds the Deployment's ReplicaSets that have Pods, in descending order of Ready Pods. It is
 	// empty unless a rollout is in progress.

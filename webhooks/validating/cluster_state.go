@@ -29,7 +29,7 @@ type ClusterState struct {
 	// Volcano tells whether the cluster serves Volcano's PodGroups.
 	Volcano Presence
 	// Kueue describes the Kueue integration and the Kueue objects that the model names. It is nil if it is not known
-	// whether Kueue is enabled. Since: Gangway 0.8.0.
+	// whether Kueue is enabled.
 	Kueue *kueue.ForAdmission
 	// QueueRefusal explains why the model's scheduler queue does not accept Pods. It is nil if the queue accepts them,
 	// or if that is not known.

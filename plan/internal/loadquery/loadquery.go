@@ -17,7 +17,7 @@ import (
 )
 
 // Timeout is how long a scale-down waits for the Gateway to report the servers' load, which usually takes about three
-// seconds. The Gateway of Gangway 0.3.0 never responds.
+// seconds.
 const Timeout = 10 * time.Second
 
 // Query is the state of one model's request to the Gateway for the load of its servers.
