@@ -42,7 +42,7 @@ func TestKeysAreDisabledAndListedAsUnused(t *testing.T) {
 	key("disable", "suspended")
 	gangwaytesting.Eventually(t, "both Pods reject it", both.answer(suspended, "small", `^401 .*"disabled_api_key"`))
 	noError(t, withoutValkey.answer(idle, "small", isServed)(t.Context()))
-	gangwaytesting.Eventually(t, "use is unknown while a Pod does not record it", lists("--unused-for=1s", `(?s)No keys found.*keys is unknown`))
+	gangwaytesting.Eventually(t, "use is unknown while a Pod does not record it", lists("--unused-for=1s", `(?s)is unknown.*no Valkey.*No keys found`))
 
 	recordedSince := func() string { return store.Do(t, "HGET", "gangway:usage:keys:{"+g.namespace+"/llm}", "since") }
 	before := recordedSince()

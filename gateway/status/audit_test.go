@@ -105,7 +105,7 @@ func TestAuditLogIsReadyOnlyWhenAllPodsRecord(t *testing.T) {
 	old := b.addPod("old", corev1.ConditionTrue)
 	b.expectAudit("Unknown Pending: Waiting for a report from proxy Pod old.")
 	b.report("old", auditlog.State{})
-	b.expectAudit("False NotRecording: Requests to proxy Pod old are not recorded. Wait for the rolling update.")
+	b.expectAudit("False NotRecording: Requests to proxy Pod old are not recorded. Wait for the rolling update, and check that the new Pods start.")
 
 	// A terminating Pod still serves open connections.
 	if err := b.client.Delete(t.Context(), old); err != nil {

@@ -80,7 +80,7 @@ func TestWhoKeepsItsGPUs(t *testing.T) {
 		"a model with a higher priority: ms/holder": func(holder, _ *simulated) { holder.Priority = 1 },
 		"for example during a rollout: ms/holder":   func(holder, _ *simulated) { holder.CannotYield = true },
 		missingReport:                               func(holder, _ *simulated) { holder.LacksReports = true },
-		"a missing report":                          func(_, waiter *simulated) { waiter.LacksReports = true },
+		"report is missing":                         func(_, waiter *simulated) { waiter.LacksReports = true },
 	} {
 		t.Run(why, func(t *testing.T) {
 			j := judge(t, newWorld(1, 1))

@@ -141,7 +141,7 @@ func TestUsageByUser(t *testing.T) {
 	budget := func(client, user string, cost int64) spending.Budget {
 		return spending.Budget{Policy: "ai/keys", FoundBy: "ai/keys", Client: client, User: user, Limit: spending.Limit{Per: spending.Month, Cost: spending.Money{Units: cost}}, Spent: used}
 	}
-	run := usageCommand(t, []string{"ai/llm", "odd/names", "teams/llm", "earlier/llm"}, func(q spending.Query) any {
+	run := usageCommand(t, []string{"ai/llm", "odd/names", "teams/llm", "refusing/llm"}, func(q spending.Query) any {
 		switch q.Gateway {
 		case "ai/llm":
 			usage := answerFor(q, append(rowsOf("research", "", "alice", "bob"), rowsOf("support", "alice")...)...)
@@ -158,7 +158,7 @@ func TestUsageByUser(t *testing.T) {
 	var out bytes.Buffer
 	for _, line := range []string{
 		"-n ai --by=client,user", "-n ai --by=user -o csv", "-n ai --by=day,user,model", "-n ai --by=user -o json",
-		"-n odd --by=user", "-n odd --by=user -o csv", "-n teams --by=user", "-n earlier --by=user",
+		"-n odd --by=user", "-n odd --by=user -o csv", "-n teams --by=user", "-n refusing --by=user",
 	} {
 		fmt.Fprintln(&out, "$ usage", line)
 		fmt.Fprintf(&out, "exit code %d\n\n", run(&out, "usage "+line))
