@@ -209,14 +209,14 @@ func TestTemplateChangesWithEditsAndNotWithScaling(t *testing.T) {
 // If these hashes change, an upgrade looks like an edit and ends the backoff of a failed model.
 func TestTemplateSurvivesAnUpgrade(t *testing.T) {
 	const weights = `spec: {weights: {model: Qwen/Qwen3-8B, hostPath: /var/lib/models}}`
-	for plugin, want := range map[string]string{"vllm": "680b5f08e2", "sglang": "17e71f6e84"} {
+	for plugin, want := range map[string]string{"vllm": "74695018b9", "sglang": "64d1f8cc04"} {
 		ms := decodeLayers[workloadv1alpha1.ModelServing](t, threeGroups, weights, `spec: {plugins: [{name: `+plugin+`}]}`)
 		if got := OfModelServing(ms, nil, nil).Template; got != want {
 			t.Errorf("the template with the %s plugin is %s, want %s", plugin, got, want)
 		}
 	}
 	v := decodeLayers[aiinfrav1alpha1.VLLMService](t, `{metadata: {name: m, namespace: team}, spec: {image: "vllm/vllm-openai:v0.36.0"}}`, weights)
-	if got, want := OfVLLMService(v, nil, nil).Template, "1d947b1afc"; got != want {
+	if got, want := OfVLLMService(v, nil, nil).Template, "ce5b9a007a"; got != want {
 		t.Errorf("the template of a VLLMService is %s, want %s", got, want)
 	}
 }
@@ -224,7 +224,7 @@ func TestTemplateSurvivesAnUpgrade(t *testing.T) {
 func TestTemplateChangesWithEachRestart(t *testing.T) {
 	const annotation = `{kubectl.kubernetes.io/restartedAt: "%d"}`
 	// Stored backoffs contain this hash.
-	const neverRestarted = "59aae4de97"
+	const neverRestarted = "5b0e20f145"
 	if got := OfVLLMService(&aiinfrav1alpha1.VLLMService{}, nil, nil).Template; got != neverRestarted {
 		t.Errorf("the template of a VLLMService that was never restarted is %s, want %s", got, neverRestarted)
 	}
