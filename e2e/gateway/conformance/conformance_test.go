@@ -44,6 +44,9 @@ func TestConformance(t *testing.T) {
 
 	options := conformance.DefaultOptions(t)
 	options.GatewayClassName = className
+	// The suite gives its namespaces 30 seconds to go, which can be too short while proxy Pods drain. They go with the
+	// cluster instead.
+	options.CleanupBaseResources = false
 	if len(options.ConformanceProfiles) == 0 {
 		options.ConformanceProfiles = []suite.ConformanceProfileName{
 			suite.GatewayHTTPConformanceProfileName, suite.GatewayGRPCConformanceProfileName, suite.GatewayTLSConformanceProfileName,
