@@ -1,15 +1,15 @@
-GatewayAPIInferenceExtensionVersion: v1.5.0
+GatewayAPIInferenceExtensionVersion: v1.6.2
 apiVersion: gateway.networking.k8s.io/v1
-date: "2026-12-27T05:51:17Z"
+date: "2027-01-10T04:05:28Z"
 gatewayAPIChannel: standard
-gatewayAPIVersion: v1.5.1
+gatewayAPIVersion: v1.7.1
 implementation:
   contact:
   - https://github.com/gangway-serving/gangway
   organization: gangway-serving
   project: gangway
   url: https://github.com/gangway-serving/gangway
-  version: v0.0.0-20261227053559-e0fa75369d28
+  version: v0.10.0-dev
 kind: ConformanceReport
 mode: default
 profiles:
@@ -17,7 +17,7 @@ profiles:
     result: success
     statistics:
       Failed: 0
-      Passed: 13
+      Passed: 14
       Skipped: 0
   name: Gateway
   summary: Core tests succeeded.
