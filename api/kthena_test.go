@@ -52,7 +52,7 @@ func TestKthenaFields(t *testing.T) {
 	if additional == nil {
 		t.Fatal("the list of additional fields is missing")
 	}
-	for _, path := range strings.Split(string(additional[1]), ", ") {
+	for path := range strings.SplitSeq(string(additional[1]), ", ") {
 		documented.Insert(strings.Trim(path, "`"))
 	}
 	for path := range fields {

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -70,10 +69,10 @@ func cacheOptions(mgr ctrl.Manager, namespace string) cache.Options {
 // register runs r on every replica, for every event on the given objects. It also triggers a reconcile at startup,
 // because a missing Secret does not cause an event, and again when the replica becomes the leader.
 func register(mgr ctrl.Manager, watched cache.Cache, objects []client.Object, name string, r reconcile.Reconciler) error {
-	request := reconcile.Request{NamespacedName: client.ObjectKey{Name: SecretName}}
+	request := reconcile.Request{Name: SecretName}
 	logger := mgr.GetLogger().WithName(name) // The request's name never changes, so it is not logged.
 	ctl, err := controller.New(name, mgr, controller.Options{
-		Reconciler: r, MaxConcurrentReconciles: 1, NeedLeaderElection: ptr.To(false),
+		Reconciler: r, MaxConcurrentReconciles: 1, NeedLeaderElection: new(false),
 		LogConstructor: func(*reconcile.Request) logr.Logger { return logger },
 	})
 	if err != nil {

@@ -81,7 +81,7 @@ func startWith(t *testing.T, opts Options) *replica {
 		LeaseDuration:                 ptr.To(2 * time.Minute),
 		RenewDeadline:                 ptr.To(time.Minute),
 		RetryPeriod:                   ptr.To(200 * time.Millisecond),
-		Controller:                    config.Controller{SkipNameValidation: ptr.To(true)},
+		Controller:                    config.Controller{SkipNameValidation: new(true)},
 		WebhookServer:                 webhook.NewServer(webhook.Options{Host: host, Port: number, TLSOpts: []func(*tls.Config){r.certificates.TLS}}),
 	})
 	if err != nil {
@@ -137,12 +137,12 @@ func installConfigurations(t *testing.T, namespace, address string) {
 	clientConfig := admissionregistrationv1.WebhookClientConfig{URL: &url}
 	rules := []admissionregistrationv1.RuleWithOperations{{
 		Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create},
-		Rule:       admissionregistrationv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}},
+		APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"},
 	}}
 	selector := &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}}
 	fail, none := ptr.To(admissionregistrationv1.Fail), ptr.To(admissionregistrationv1.SideEffectClassNone)
-	validating := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: ValidatingConfiguration}}
-	mutating := &admissionregistrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: MutatingConfiguration}}
+	validating := &admissionregistrationv1.ValidatingWebhookConfiguration{Name: ValidatingConfiguration}
+	mutating := &admissionregistrationv1.MutatingWebhookConfiguration{Name: MutatingConfiguration}
 	for _, name := range []string{"first.gangway.dev", "second.gangway.dev"} {
 		validating.Webhooks = append(validating.Webhooks, admissionregistrationv1.ValidatingWebhook{
 			Name: name, ClientConfig: clientConfig, Rules: rules, NamespaceSelector: selector,
@@ -208,7 +208,7 @@ func everyWebhookTrusts(namespace string) func(context.Context) error {
 // admit sends a dry-run request that calls the webhooks.
 func admit(namespace string) func(context.Context) error {
 	return func(ctx context.Context) error {
-		object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "test-"}}
+		object := &corev1.ConfigMap{Namespace: namespace, GenerateName: "test-"}
 		return server.Client.Create(ctx, object, client.DryRunAll)
 	}
 }

@@ -19,7 +19,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/yaml"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -175,7 +174,7 @@ func TestCertManagerManifests(t *testing.T) {
 	m.find(t, "Deployment", "gangway", &d)
 	pod := d.Spec.Template.Spec
 	equal(t, "mounted Secret", serving.Spec.SecretName, pod.Volumes[0].Secret.SecretName)
-	equal(t, "the Pod starts without the Secret", ptr.To(true), pod.Volumes[0].Secret.Optional)
+	equal(t, "the Pod starts without the Secret", new(true), pod.Volumes[0].Secret.Optional)
 	if serving.Spec.SecretName == SecretName {
 		t.Errorf("Secret %q is also used by the self-managed mode", SecretName)
 	}
@@ -190,7 +189,7 @@ func TestManifestsAreAccepted(t *testing.T) {
 		t.Fatal(err)
 	}
 	server.InstallCRDFiles(t, filepath.Join(root, "bin", "manifests", "cert-manager"))
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: installed.Namespace}}
+	namespace := &corev1.Namespace{Name: installed.Namespace}
 	if err := server.Client.Create(t.Context(), namespace); err != nil {
 		t.Fatal(err)
 	}

@@ -24,7 +24,7 @@ func fixed(now time.Time) *clocktesting.FakePassiveClock {
 }
 
 func request() reconcile.Request {
-	return reconcile.Request{NamespacedName: client.ObjectKey{Name: SecretName}}
+	return reconcile.Request{Name: SecretName}
 }
 
 // requestInterval leaves CPU time for the rotation.

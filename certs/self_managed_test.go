@@ -10,7 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/pki"
@@ -54,7 +53,7 @@ func TestRestartKeepsCertificate(t *testing.T) {
 	gangwaytesting.Eventually(t, "ready after the restart", func(context.Context) error { return second.isReady() })
 	<-second.leading
 	// The authority corrects this bundle, which proves that it has reconciled since it became leader.
-	overwriteCABundle(t, &admissionregistrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: MutatingConfiguration}}, nil)
+	overwriteCABundle(t, &admissionregistrationv1.MutatingWebhookConfiguration{Name: MutatingConfiguration}, nil)
 	gangwaytesting.Eventually(t, "the bundle is restored", everyWebhookTrusts(namespace))
 	if diff := cmp.Diff(before, mustReadSecret(t, namespace)); diff != "" {
 		t.Errorf("the restart changed the Secret (-before +after):\n%s", diff)
@@ -118,12 +117,12 @@ func TestExternalChangesAreCorrected(t *testing.T) {
 	gangwaytesting.Eventually(t, "all webhooks have the bundle", everyWebhookTrusts(namespace))
 
 	t.Run("another CA in one webhook", func(t *testing.T) {
-		validating := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: ValidatingConfiguration}}
+		validating := &admissionregistrationv1.ValidatingWebhookConfiguration{Name: ValidatingConfiguration}
 		overwriteCABundle(t, validating, after(t, Recreate, time.Duration(0))[caCertKey])
 		gangwaytesting.Eventually(t, "the bundle is restored", everyWebhookTrusts(namespace))
 	})
 	t.Run("an empty caBundle", func(t *testing.T) {
-		mutating := &admissionregistrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: MutatingConfiguration}}
+		mutating := &admissionregistrationv1.MutatingWebhookConfiguration{Name: MutatingConfiguration}
 		overwriteCABundle(t, mutating, nil)
 		gangwaytesting.Eventually(t, "the bundle is restored", everyWebhookTrusts(namespace))
 	})
@@ -175,12 +174,10 @@ func TestSecretOfCertManagerIsNotChanged(t *testing.T) {
 	namespace := server.Namespace(t, nil)
 	data := after(t, Recreate, time.Duration(0))
 	existing := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: SecretName,
-			Annotations: map[string]string{pki.CertManagerAnnotation: "gangway-serving"},
-		},
-		Type: corev1.SecretTypeTLS,
-		Data: map[string][]byte{leafCertKey: data[leafCertKey], leafKeyKey: data[leafKeyKey]},
+		Namespace: namespace, Name: SecretName,
+		Annotations: map[string]string{pki.CertManagerAnnotation: "gangway-serving"},
+		Type:        corev1.SecretTypeTLS,
+		Data:        map[string][]byte{leafCertKey: data[leafCertKey], leafKeyKey: data[leafKeyKey]},
 	}
 	if err := server.Client.Create(t.Context(), existing); err != nil {
 		t.Fatal(err)

@@ -94,7 +94,7 @@ func TestVLLMServiceBecomesReadyUnderAPolicy(t *testing.T) {
 	r.create(r.gateway("llm"), v)
 	d := deploymentOf(v)
 	for replicas := range int32(2) {
-		change(r, v, func(v *aiinfrav1alpha1.VLLMService) { v.Spec.Replicas = ptr.To(1 + replicas) })
+		change(r, v, func(v *aiinfrav1alpha1.VLLMService) { v.Spec.Replicas = new(1 + replicas) })
 		r.waitForObserved(v)
 		r.comeToRest(v)
 		if r.setDeploymentReady(d); *d.Spec.Replicas != 1+replicas || d.Spec.Template.Spec.PriorityClassName != "policy" {

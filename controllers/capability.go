@@ -259,7 +259,7 @@ func (c *Capabilities) SetupWithManager(mgr ctrl.Manager, opts controller.Option
 		Named("capability").
 		WatchesMetadata(&apiextensionsv1.CustomResourceDefinition{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(optional)).
 		WatchesRawSource(source.Func(func(_ context.Context, q workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
-			q.Add(ctrl.Request{NamespacedName: client.ObjectKey{Name: string(kubernetesGangs)}})
+			q.Add(ctrl.Request{Name: string(kubernetesGangs)})
 			return nil
 		})).
 		WithOptions(opts).

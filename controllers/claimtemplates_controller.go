@@ -94,7 +94,7 @@ func (r *claimTemplateReconciler) awaitAPI(ctx context.Context, namespace string
 
 func (r *claimTemplateReconciler) watch(c controller.Controller, objects cache.Cache) error {
 	namespace := handler.EnqueueRequestsFromMapFunc(func(_ context.Context, obj client.Object) []reconcile.Request {
-		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: obj.GetNamespace()}}}
+		return []reconcile.Request{{Namespace: obj.GetNamespace()}}
 	})
 	specChanged := onUpdate(func(before, after client.Object) bool {
 		return before.GetUID() != after.GetUID() || before.GetGeneration() != after.GetGeneration()

@@ -94,7 +94,7 @@ func TestStaleCacheDoesNotDeleteTheClaimTemplateOfARollback(t *testing.T) {
 	setClaimTemplate("first")(ms)
 	env.create(claimTemplate("first", ms.Name), claimTemplate("second", ms.Name), ms)
 	env.waitForAvailable(ms, 1)
-	first := &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: ms.Status.CurrentRevision}}
+	first := &appsv1.ControllerRevision{Namespace: env.ns, Name: ms.Status.CurrentRevision}
 	env.change(ms, setClaimTemplate("second"))
 	env.waitForAvailable(ms, 1)
 	env.waitForClaimTemplates(map[string]string{"first": "used", "second": "used"})

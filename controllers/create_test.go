@@ -52,12 +52,12 @@ func TestCreatesAllObjectsOfEachGroup(t *testing.T) {
 		t.Errorf("Pods (-want +got):\n%s", diff)
 	}
 	for _, group := range []string{"ms-0", "ms-1"} {
-		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: group}}
+		pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: group}
 		env.get(pg)
 		if pg.Spec.MinMember != 3 || !metav1.IsControlledBy(pg, ms) {
 			t.Errorf("PodGroup %s: minMember %d, owners %v", group, pg.Spec.MinMember, pg.OwnerReferences)
 		}
-		svc := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: group + "-prefill-0-0"}}
+		svc := &corev1.Service{Namespace: env.ns, Name: group + "-prefill-0-0"}
 		env.get(svc)
 		if svc.Spec.ClusterIP != corev1.ClusterIPNone || !metav1.IsControlledBy(svc, ms) {
 			t.Errorf("Service %s: clusterIP %q, owners %v", svc.Name, svc.Spec.ClusterIP, svc.OwnerReferences)
@@ -100,7 +100,7 @@ func TestPodGroupIsCreatedBeforeFirstPod(t *testing.T) {
 		}
 	}
 	for name, pod := range env.pods(ms) {
-		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: pod.Labels[names.LabelGroup]}}
+		pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: pod.Labels[names.LabelGroup]}
 		env.get(pg)
 		if pod.CreationTimestamp.Before(&pg.CreationTimestamp) {
 			t.Errorf("Pod %s is older than its PodGroup", name)
@@ -110,7 +110,7 @@ func TestPodGroupIsCreatedBeforeFirstPod(t *testing.T) {
 
 func TestNameConflictWithObjectOfAnotherOwner(t *testing.T) {
 	t.Parallel()
-	theirs := metav1.OwnerReference{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "theirs", UID: "1234", Controller: ptr.To(true)}
+	theirs := metav1.OwnerReference{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "theirs", UID: "1234", Controller: new(true)}
 	meta := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Name: name, OwnerReferences: []metav1.OwnerReference{theirs}}
 	}
@@ -153,8 +153,8 @@ func TestExceededQuotaIsReportedAndRetried(t *testing.T) {
 	t.Parallel()
 	env := newTestEnv(t)
 	quota := &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Name: "few"},
-		Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("2")}},
+		Name: "few",
+		Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("2")}},
 	}
 	env.create(quota)
 	raise := func(hard string) {
@@ -213,7 +213,7 @@ func TestScaleToZeroAndBackInQuickSuccession(t *testing.T) {
 	env.waitForAvailable(ms, 4)
 	for range 3 {
 		for _, n := range []int32{0, 4} {
-			env.change(ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = ptr.To(n) })
+			env.change(ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(n) })
 		}
 	}
 	env.waitForAvailable(ms, 4)
@@ -260,7 +260,7 @@ func TestRoleReplicasScaleUpAndDown(t *testing.T) {
 	env.waitForAvailable(ms, 1)
 	nine := uids(env.pods(ms))
 	for _, n := range []int32{10, 9} {
-		env.change(ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Template.Roles[0].Replicas = ptr.To(n) })
+		env.change(ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Template.Roles[0].Replicas = new(n) })
 		env.waitForAvailable(ms, 1)
 		gangwaytesting.Eventually(env, "the Pods", func(context.Context) error {
 			if got := len(env.allPods(ms)); got != int(n) {

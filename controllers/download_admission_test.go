@@ -90,7 +90,7 @@ func (n strictNamespace) start(t *testing.T) *routeEnv {
 }
 
 func (r *routeEnv) tryPod(ctx context.Context, spec *corev1.PodSpec) error {
-	return r.client.Create(ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: "probe"}, Spec: *spec}, client.DryRunAll)
+	return r.client.Create(ctx, &corev1.Pod{Namespace: r.team, Name: "probe", Spec: *spec}, client.DryRunAll)
 }
 
 func (n strictNamespace) modelServing(r *routeEnv, claimName string) client.Object {
@@ -114,7 +114,7 @@ func (r *routeEnv) admittedServer(model client.Object) *corev1.PodSpec {
 	if v, ok := model.(*aiinfrav1alpha1.VLLMService); ok {
 		d := deploymentOf(v)
 		r.waitForObject(d)
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: "server"}, Spec: d.Spec.Template.Spec}
+		pod := &corev1.Pod{Namespace: r.team, Name: "server", Spec: d.Spec.Template.Spec}
 		r.must(r.client.Create(background, pod, client.DryRunAll))
 		return &pod.Spec
 	}
@@ -178,7 +178,7 @@ func TestWhatGangwayAddsTakesNoGPUsThatALimitRangeOffers(t *testing.T) {
 					r := n.start(t)
 					model := newModel(r, claimName)
 					r.create(model)
-					download := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: "download"}, Spec: r.waitForJob(model).Spec.Template.Spec}
+					download := &corev1.Pod{Namespace: r.team, Name: "download", Spec: r.waitForJob(model).Spec.Template.Spec}
 					r.must(r.client.Create(background, download, client.DryRunAll))
 					r.endDownload(model, resolvedReport)
 					added := slices.Concat(download.Spec.Containers, r.admittedServer(model).InitContainers)

@@ -24,7 +24,7 @@ func limitRange(set func(item *corev1.LimitRangeItem, to corev1.ResourceList), m
 	return func(r *routeEnv) {
 		item := corev1.LimitRangeItem{Type: corev1.LimitTypeContainer}
 		set(&item, corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
-		r.create(&corev1.LimitRange{ObjectMeta: metav1.ObjectMeta{Name: "rule"}, Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{item}}})
+		r.create(&corev1.LimitRange{Name: "rule", Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{item}}})
 	}
 }
 
@@ -33,7 +33,7 @@ func podPolicy(expression string) func(*routeEnv) {
 	return func(r *routeEnv) {
 		pods := admissionv1.RuleWithOperations{
 			Operations: []admissionv1.OperationType{admissionv1.Create},
-			Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
+			APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 		}
 		name := metav1.ObjectMeta{Name: r.team}
 		r.must(r.client.Create(background, &admissionv1.ValidatingAdmissionPolicy{ObjectMeta: name, Spec: admissionv1.ValidatingAdmissionPolicySpec{
@@ -67,7 +67,7 @@ func TestTheJobPassesTheRulesThatTheEnginePasses(t *testing.T) {
 					Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("1Gi")},
 					Limits:   corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("2Gi")},
 				}
-				probe := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: "probe"}, Spec: corev1.PodSpec{
+				probe := &corev1.Pod{Namespace: r.team, Name: "probe", Spec: corev1.PodSpec{
 					NodeSelector: map[string]string{"pool": "gpu"}, Containers: []corev1.Container{{Name: "c", Image: "image", Resources: small}},
 				}}
 				return gangwaytesting.Equal(true, r.client.Create(ctx, probe, client.DryRunAll) != nil)

@@ -43,7 +43,7 @@ func eachKindWithWeights(t *testing.T, test func(*testing.T, client.Object)) {
 
 func (r *routeEnv) waitForJob(model client.Object) *batchv1.Job {
 	r.Helper()
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: weightsjob.Name(model)}}
+	job := &batchv1.Job{Namespace: r.team, Name: weightsjob.Name(model)}
 	r.waitForObject(job)
 	return job
 }
@@ -164,7 +164,7 @@ func TestClaimThatWasRecreatedUnseenIsFilledAgain(t *testing.T) {
 func (r *routeEnv) forbidJobs() *corev1.ResourceQuota {
 	r.Helper()
 	none := corev1.ResourceList{"count/jobs.batch": *zero}
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}, Spec: corev1.ResourceQuotaSpec{Hard: none}}
+	quota := &corev1.ResourceQuota{Name: "jobs", Spec: corev1.ResourceQuotaSpec{Hard: none}}
 	r.create(quota)
 	changeStatus(r, quota, func(q *corev1.ResourceQuota) { q.Status = corev1.ResourceQuotaStatus{Hard: none, Used: none} })
 	return quota
@@ -200,9 +200,9 @@ func TestManagerWorksWithARoleThatLacksJobs(t *testing.T) {
 	role.Rules = slices.DeleteFunc(role.Rules, func(rule rbacv1.PolicyRule) bool { return slices.Contains(rule.Resources, "jobs") })
 	r.must(r.client.Create(background, role))
 	r.must(r.client.Create(background, &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: team},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: team}},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: team},
+		Name:     team,
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: team}},
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: team},
 	}))
 	plain, downloaded := vllmService("plain"), vllmService("downloaded")
 	downloaded.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", ClaimName: "models"}

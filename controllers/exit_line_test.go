@@ -103,7 +103,7 @@ func TestErrorLineOfAVLLMService(t *testing.T) {
 	r.create(v)
 	d := deploymentOf(v)
 	r.waitForObject(d)
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "qwen-a", Labels: map[string]string{names.LabelVLLMService: v.Name}}, Spec: d.Spec.Template.Spec}
+	pod := &corev1.Pod{Name: "qwen-a", Labels: map[string]string{names.LabelVLLMService: v.Name}, Spec: d.Spec.Template.Spec}
 	r.create(pod)
 	changeStatus(r, pod, exitWithLog)
 	r.waitForCondition(v, "Ready", metav1.ConditionFalse, "CrashLooping", errorLine)

@@ -41,7 +41,7 @@ func TestDeletedServiceIsRecreated(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := uids(env.pods(ms))
-	svc := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0-prefill-0-0"}}
+	svc := &corev1.Service{Namespace: env.ns, Name: "ms-0-prefill-0-0"}
 	env.get(svc)
 	env.delete(svc)
 	env.waitForReplacement(svc)
@@ -58,7 +58,7 @@ func TestDeletedPodGroupIsRecreated(t *testing.T) {
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := uids(env.pods(ms))
-	pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0"}}
+	pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: "ms-0"}
 	env.get(pg)
 	env.delete(pg)
 	env.waitForReplacement(pg)
@@ -111,7 +111,7 @@ func TestChangedPodGroupIsRestored(t *testing.T) {
 	ms := twoRoles(1).Obj()
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
-	pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0"}}
+	pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: "ms-0"}
 	env.get(pg)
 	pg.Spec.MinMember = 1
 	metav1.SetMetaDataAnnotation(&pg.ObjectMeta, "theirs.example/note", "keep")
@@ -247,11 +247,11 @@ func TestControllerRevisionsCanBePatched(t *testing.T) {
 	ms := gangwaytesting.MakeModelServing("ms").Role(gangwaytesting.MakeRole("main").Workers(1).Obj()).Obj()
 	ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Args = []string{"a && b", "<é\u2028>"}
 	ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].LivenessProbe = &corev1.Probe{
-		ProbeHandler: corev1.ProbeHandler{GRPC: &corev1.GRPCAction{Port: 9000}}, // writes "service": null
+		GRPC: &corev1.GRPCAction{Port: 9000}, // writes "service": null
 	}
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
-	revision := &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: ms.Status.UpdateRevision}}
+	revision := &appsv1.ControllerRevision{Namespace: env.ns, Name: ms.Status.UpdateRevision}
 	patch := fmt.Sprintf(`{"metadata":{"ownerReferences":[{"$patch":"delete","uid":%q}]}}`, ms.UID)
 	if err := env.client.Patch(context.Background(), revision, client.RawPatch(types.StrategicMergePatchType, []byte(patch))); err != nil {
 		t.Error(err)

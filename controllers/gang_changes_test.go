@@ -37,7 +37,7 @@ func TestChangedGangAnnotationsAreRestored(t *testing.T) {
 			want["theirs.example/note"] = note
 		}
 		gangwaytesting.Eventually(env, "the annotations of "+name, func(context.Context) error {
-			now := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			now := &corev1.Pod{Namespace: env.ns, Name: name}
 			env.get(now)
 			if diff := cmp.Diff(want, now.Annotations); diff != "" || now.UID != before[name].UID {
 				return fmt.Errorf("UID %s, was %s; annotations (-want +got):\n%s", now.UID, before[name].UID, diff)
@@ -73,7 +73,7 @@ func TestPodGroupQueueFollowsModelServingAndNamespace(t *testing.T) {
 	}
 	waitFor("changed by another client", "default")
 
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.ns}}
+	namespace := &corev1.Namespace{Name: env.ns}
 	env.get(namespace)
 	metav1.SetMetaDataAnnotation(&namespace.ObjectMeta, names.AnnotationQueue, "silver")
 	if err := env.client.Update(context.Background(), namespace); err != nil {

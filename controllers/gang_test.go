@@ -16,7 +16,7 @@ import (
 
 func (env *testEnv) podGroup(name string) *schedulingv1beta1.PodGroup {
 	env.Helper()
-	pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+	pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: name}
 	env.get(pg)
 	return pg
 }

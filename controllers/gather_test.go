@@ -10,7 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -95,7 +94,7 @@ func TestNodeMissingInCacheIsReadFromAPIServer(t *testing.T) {
 	if diff := cmp.Diff([]string{env.kubelet.Node}, nodes()); diff != "" {
 		t.Errorf("nodes (-want +got):\n%s", diff)
 	}
-	env.delete(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})
+	env.delete(&corev1.Node{Name: env.kubelet.Node})
 	if got := nodes(); len(got) != 0 {
 		t.Errorf("nodes %v after the only one was deleted", got)
 	}

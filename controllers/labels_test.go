@@ -3,12 +3,12 @@ package controllers_test
 import (
 	"context"
 	"fmt"
+	"maps"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -28,16 +28,14 @@ func TestChangedPodLabelsAreRestored(t *testing.T) {
 		"ms-0-decode-0-0":  {names.LabelModelServing: "x", names.LabelRevision: "x"},
 	} {
 		pod := before[name].DeepCopy()
-		for k, v := range edit {
-			pod.Labels[k] = v
-		}
+		maps.Copy(pod.Labels, edit)
 		if err := env.client.Update(context.Background(), pod); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for name, was := range before {
 		gangwaytesting.Eventually(env, "the labels of "+name, func(context.Context) error {
-			now := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			now := &corev1.Pod{Namespace: env.ns, Name: name}
 			env.get(now)
 			if diff := cmp.Diff(was.Labels, now.Labels); diff != "" || now.UID != was.UID {
 				return fmt.Errorf("UID %s, was %s; labels (-want +got):\n%s", now.UID, was.UID, diff)
@@ -62,7 +60,7 @@ func TestChangedRevisionRestartsNoPods(t *testing.T) {
 			t.Errorf("%s: Pods were replaced (-want +got):\n%s", change, diff)
 		}
 	}
-	revision := &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: ms.Status.UpdateRevision}}
+	revision := &appsv1.ControllerRevision{Namespace: env.ns, Name: ms.Status.UpdateRevision}
 	env.get(revision)
 	was := revision.DeepCopy()
 

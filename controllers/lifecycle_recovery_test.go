@@ -74,7 +74,7 @@ func TestPodOnUnreachableNodeIsForceDeleted(t *testing.T) {
 	env.kubelet.KeepTerminating("ms-0-decode")
 	env.delete(before["ms-0-decode-0-0"])
 
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}}
+	node := &corev1.Node{Name: env.kubelet.Node}
 	env.get(node)
 	env.clock.freeze()
 	since := metav1.NewTime(env.clock.time())
@@ -116,7 +116,7 @@ func TestRevisionNameIsTaken(t *testing.T) {
 		return nil
 	})
 	other := &appsv1.ControllerRevision{
-		ObjectMeta: metav1.ObjectMeta{Name: taken}, Data: runtime.RawExtension{Raw: []byte(`{"theirs":true}`)}, Revision: 7,
+		Name: taken, Data: runtime.RawExtension{Raw: []byte(`{"theirs":true}`)}, Revision: 7,
 	}
 	env.create(other)
 	env.get(other)

@@ -171,7 +171,7 @@ func TestRoleScaleDownOrder(t *testing.T) {
 	for _, next := range []string{"ms-0-decode-2-0", "ms-0-decode-0-0", "ms-0-decode-4-0"} {
 		delete(before, next)
 		env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
-			ms.Spec.Template.Roles[1].Replicas = ptr.To(*ms.Spec.Template.Roles[1].Replicas - 1)
+			ms.Spec.Template.Roles[1].Replicas = new(*ms.Spec.Template.Roles[1].Replicas - 1)
 		})
 		gangwaytesting.Eventually(env, "deletion of "+next, func(context.Context) error {
 			if diff := cmp.Diff(uids(before), uids(env.allPods(ms))); diff != "" {
@@ -222,7 +222,7 @@ func TestSettingsOutsideTheTemplateStartNoRollout(t *testing.T) {
 	before, revision := env.pods(ms), ms.Status.UpdateRevision
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
 		ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{
-			Partition: ptr.To(intstr.FromInt32(1)), MaxUnavailable: ptr.To(intstr.FromString("50%")), MaxSurge: ptr.To(intstr.FromInt32(1)),
+			Partition: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromString("50%")), MaxSurge: new(intstr.FromInt32(1)),
 		}}
 		ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{"prefill": 1}}
 		ms.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{GroupPolicy: &workloadv1alpha1.NetworkTopologySpec{Mode: "soft"}}

@@ -204,7 +204,7 @@ func enqueueOwnersOn(reader client.Reader) handler.EventHandler {
 		}
 		for i := range pods.Items {
 			if ref := ownerindex.Owner(&pods.Items[i]); ref != nil {
-				q.AddAfter(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: pods.Items[i].Namespace, Name: ref.Name}}, settleDelay)
+				q.AddAfter(reconcile.Request{Namespace: pods.Items[i].Namespace, Name: ref.Name}, settleDelay)
 			}
 		}
 	})

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -28,7 +27,7 @@ func TestChangeOfANodeStartsAStandIn(t *testing.T) {
 			env.waitForAvailable(ms, 1)
 			before := env.pods(ms)
 
-			node, patch := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}}, client.RawPatch(types.MergePatchType, []byte(change))
+			node, patch := &corev1.Node{Name: env.kubelet.Node}, client.RawPatch(types.MergePatchType, []byte(change))
 			if err := errors.Join(env.client.Patch(t.Context(), node, patch), env.client.Status().Patch(t.Context(), node, patch)); err != nil {
 				t.Fatal(err)
 			}

@@ -42,7 +42,7 @@ func testVolcanoInstalledLater(t *testing.T, server *kubetest.APIServer) {
 
 	server.InstallCRDs(t, kubetest.Volcano)
 	podGroup := func(name string) *schedulingv1beta1.PodGroup {
-		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+		pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: name}
 		gangwaytesting.Eventually(env, "PodGroup "+name, func(context.Context) error {
 			return env.client.Get(context.Background(), client.ObjectKeyFromObject(pg), pg)
 		})
@@ -63,7 +63,7 @@ func testVolcanoInstalledLater(t *testing.T, server *kubetest.APIServer) {
 	}
 
 	// Volcano 1.11 has no subgroups and no network topology. It is upgraded while the manager runs.
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: string(controllers.PodGroups)}}
+	crd := &apiextensionsv1.CustomResourceDefinition{Name: string(controllers.PodGroups)}
 	subGroups := func(schema *apiextensionsv1.JSONSchemaProps) {
 		env.get(crd)
 		patch := client.MergeFrom(crd.DeepCopy())
@@ -132,13 +132,13 @@ func testVolcanoInstalledLater(t *testing.T, server *kubetest.APIServer) {
 func testDroppedFieldIsWrittenAfterAnUpgradeOfItsCRD(t *testing.T, server *kubetest.APIServer) {
 	env := newTestEnvOn(t, server)
 	server.InstallCRDs(t, kubetest.Volcano)
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: string(controllers.PodGroups)}}
+	crd := &apiextensionsv1.CustomResourceDefinition{Name: string(controllers.PodGroups)}
 	removeField := `[{"op": "remove",
   "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/subGroupPolicy/items/properties/matchLabelKeys"}]`
 	env.must(env.client.Patch(t.Context(), crd, client.RawPatch(types.JSONPatchType, []byte(removeField))))
 	hasField := func(pg *schedulingv1beta1.PodGroup) bool { return len(pg.Spec.SubGroupPolicy[0].MatchLabelKeys) > 0 }
 	gangwaytesting.Eventually(env, "the API server drops the field", func(ctx context.Context) error {
-		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "trial"}}
+		pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: "trial"}
 		pg.Spec.SubGroupPolicy = []schedulingv1beta1.SubGroupPolicySpec{{Name: "a", MatchLabelKeys: []string{"key"}}}
 		env.must(env.client.Create(ctx, pg, client.DryRunAll))
 		return gangwaytesting.Equal(false, hasField(pg))
@@ -152,7 +152,7 @@ func testDroppedFieldIsWrittenAfterAnUpgradeOfItsCRD(t *testing.T, server *kubet
 
 	server.InstallCRDs(t, kubetest.Volcano)
 	gangwaytesting.Eventually(env, "the PodGroup has the field", func(context.Context) error {
-		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0"}}
+		pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: "ms-0"}
 		env.get(pg)
 		return gangwaytesting.Equal(true, hasField(pg))
 	})

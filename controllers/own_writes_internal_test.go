@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
@@ -18,7 +17,7 @@ import (
 
 func TestWriteIsPendingUntilSnapshotShowsIt(t *testing.T) {
 	pod := func(uid types.UID, version string) *corev1.Pod {
-		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "pod", UID: uid, ResourceVersion: version}}
+		return &corev1.Pod{Name: "pod", UID: uid, ResourceVersion: version}
 	}
 	terminating := pod("1", "50")
 	terminating.DeletionTimestamp, terminating.DeletionGracePeriodSeconds = &metav1.Time{Time: time.Unix(0, 0)}, ptr.To[int64](30)
@@ -55,10 +54,10 @@ func TestWriteIsPendingUntilSnapshotShowsIt(t *testing.T) {
 			if c.kind != "" {
 				kind = c.kind
 			}
-			ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Name: "ms", UID: "ms"}}
+			ms := &workloadv1alpha1.ModelServing{Name: "ms", UID: "ms"}
 			own := newOwnWrites()
 			own.record(ms, []apply.Written{{
-				GroupVersionKind: schema.GroupVersionKind{Kind: kind}, Verb: c.verb, Name: "pod", UID: "1", ResourceVersion: "100",
+				Kind: kind, Verb: c.verb, Name: "pod", UID: "1", ResourceVersion: "100",
 			}})
 			s := state.Snapshot{ModelServing: ms}
 			if c.pod != nil {
@@ -78,7 +77,7 @@ func TestWriteIsPendingUntilSnapshotShowsIt(t *testing.T) {
 
 func TestStatusIsPendingUntilSnapshotShowsIt(t *testing.T) {
 	at := func(uid types.UID, version string) *workloadv1alpha1.ModelServing {
-		return &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Name: "ms", UID: uid, ResourceVersion: version}}
+		return &workloadv1alpha1.ModelServing{Name: "ms", UID: uid, ResourceVersion: version}
 	}
 	for name, c := range map[string]struct {
 		shown *workloadv1alpha1.ModelServing

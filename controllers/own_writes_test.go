@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
@@ -43,7 +42,7 @@ func TestPodsMissingInCacheKeepTheirPodGroup(t *testing.T) {
 	env.catchUp(ms)
 	env.expectSkipped(ms)
 	for g := range 2 {
-		pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: fmt.Sprintf("ms-%d", g)}}
+		pg := &schedulingv1beta1.PodGroup{Namespace: env.ns, Name: fmt.Sprintf("ms-%d", g)}
 		env.get(pg)
 		if pg.DeletionTimestamp != nil {
 			t.Errorf("PodGroup %s is being deleted before its Pods", pg.Name)
@@ -75,7 +74,7 @@ func TestPodDeletedBeforeCacheShowsItIsRecreated(t *testing.T) {
 	defer release()
 	ms := single(1).Obj()
 	env.create(ms)
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0-main-0-0"}}
+	pod := &corev1.Pod{Namespace: env.ns, Name: "ms-0-main-0-0"}
 	gangwaytesting.Eventually(env, "the Pod", func(context.Context) error { return env.client.Get(t.Context(), client.ObjectKeyFromObject(pod), pod) })
 	first := pod.DeepCopy()
 	env.delete(pod, client.GracePeriodSeconds(0))
@@ -99,7 +98,7 @@ func TestServiceThatLosesItsLabelGetsItBack(t *testing.T) {
 	release := env.net.pauseWatches("services")
 	ms := twoRoles(1).Obj()
 	env.create(ms)
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0-prefill-0-0"}}
+	service := &corev1.Service{Namespace: env.ns, Name: "ms-0-prefill-0-0"}
 	gangwaytesting.Eventually(env, "the Service", func(context.Context) error {
 		return env.client.Get(t.Context(), client.ObjectKeyFromObject(service), service)
 	})
@@ -131,7 +130,7 @@ func TestFinalizerOfForceDeletedPodBlocksOnlyItsGroup(t *testing.T) {
 	}
 	env.kubelet.KeepTerminating(held.Name)
 	env.delete(held)
-	env.delete(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})
+	env.delete(&corev1.Node{Name: env.kubelet.Node})
 	env.advance(time.Minute, ms)
 	gangwaytesting.Eventually(env, "force deletion of the Pod", func(context.Context) error {
 		env.get(held)

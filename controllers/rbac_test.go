@@ -15,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
@@ -62,9 +61,9 @@ func installedPermissions(t testing.TB, server *kubetest.APIServer, net *network
 	const group = "installed-permissions"
 	role := installedRole(t)
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.GroupKind, APIGroup: rbacv1.GroupName, Name: group}},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", APIGroup: rbacv1.GroupName, Name: role.Name},
+		Name:     role.Name,
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.GroupKind, APIGroup: rbacv1.GroupName, Name: group}},
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", APIGroup: rbacv1.GroupName, Name: role.Name},
 	}
 	for _, obj := range []client.Object{role, binding} {
 		if err := server.Client.Create(t.Context(), obj); err != nil && !apierrors.IsAlreadyExists(err) {
@@ -120,7 +119,7 @@ func TestManagerNeedsOnlyInstalledPermissions(t *testing.T) {
 	env.kubelet.KeepTerminating("ms-0-decode") // The Node is read, and a Pod force deleted.
 	env.kubelet.Crash("ms-0-decode-0-0")
 	old := env.allPods(ms)["ms-0-decode-0-0"]
-	env.delete(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})
+	env.delete(&corev1.Node{Name: env.kubelet.Node})
 	env.catchUpWithNode()
 	env.pass(ms)
 	env.advance(time.Minute, ms)

@@ -331,7 +331,7 @@ func TestPodOnDeletedNodeIsForceDeleted(t *testing.T) {
 	})
 	env.advance(10*time.Minute, ms)
 	env.expectKept(ms, before, "ms-0-decode") // The node exists, so the manager waits for its kubelet.
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}}
+	node := &corev1.Node{Name: env.kubelet.Node}
 	if err := env.client.Delete(context.Background(), node); err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ func TestADrainSurgesWhileItsNodeIsCordoned(t *testing.T) {
 	ms.ObjectMeta = metav1.ObjectMeta{Name: "m", Namespace: env.ns}
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}}
+	node := &corev1.Node{Name: env.kubelet.Node}
 	cordon := func(on bool) {
 		env.get(node)
 		node.Spec.Unschedulable = on

@@ -7,7 +7,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -31,7 +30,7 @@ func TestRolloutContinuesWhenRevisionNameIsTaken(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	other := &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: update.Name}, Revision: 7, Data: runtime.RawExtension{Raw: []byte(`{}`)}}
+	other := &appsv1.ControllerRevision{Namespace: env.ns, Name: update.Name, Revision: 7, Data: runtime.RawExtension{Raw: []byte(`{}`)}}
 	env.create(other)
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec = changed.Spec })
 	gangwaytesting.Eventually(env, "the rollout", func(context.Context) error {
@@ -61,7 +60,7 @@ func TestLabelOfOlderRevisionIsRestored(t *testing.T) {
 	ms := twoRoles(1).Partition("1").Obj()
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
-	older := &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: ms.Status.UpdateRevision}}
+	older := &appsv1.ControllerRevision{Namespace: env.ns, Name: ms.Status.UpdateRevision}
 	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
 		ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image = "registry.example/llm:2"
 	})

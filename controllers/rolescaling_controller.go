@@ -176,7 +176,7 @@ func roleReplicasChanged(before, after *workloadv1alpha1.ModelServing) bool {
 func enqueueScaled() handler.EventHandler {
 	return onEvent(func(_ context.Context, obj client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		if adapter, ok := obj.(*gangwayv1alpha1.RoleScalingAdapter); ok {
-			q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: adapter.Namespace, Name: adapter.Spec.ModelServing}})
+			q.Add(reconcile.Request{Namespace: adapter.Namespace, Name: adapter.Spec.ModelServing})
 		}
 	})
 }

@@ -12,7 +12,6 @@ import (
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
@@ -26,8 +25,8 @@ import (
 
 func roleAdapter(name, role string) *gangwayv1alpha1.RoleScalingAdapter {
 	return &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "ms", Role: role},
+		Name: name,
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "ms", Role: role},
 	}
 }
 

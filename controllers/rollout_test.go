@@ -195,7 +195,7 @@ func TestPartitionProtectsLowOrdinals(t *testing.T) {
 			t.Errorf("Pod %s has image %s, want %s", name, image, want)
 		}
 	}
-	env.get(&appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: old}})
+	env.get(&appsv1.ControllerRevision{Namespace: env.ns, Name: old})
 
 	// A protected group that fails is recreated completely from its own revision.
 	env.kubelet.Fail("ms-0-decode-0-0")

@@ -150,8 +150,8 @@ func TestServiceOfAnotherOwnerIsNotChanged(t *testing.T) {
 	t.Parallel()
 	r := newRouteEnv(t)
 	other := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: "sample"},
-		Spec:       corev1.ServiceSpec{Selector: map[string]string{"app": "web"}, Ports: []corev1.ServicePort{{Port: 80}}},
+		Name: "sample",
+		Spec: corev1.ServiceSpec{Selector: map[string]string{"app": "web"}, Ports: []corev1.ServicePort{{Port: 80}}},
 	}
 	ms := r.modelServing("sample", "llm.example.com")
 	r.create(r.gateway("llm"), other, ms)

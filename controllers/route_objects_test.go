@@ -16,7 +16,7 @@ import (
 
 func vllmService(name string, mutate ...func(*aiinfrav1alpha1.VLLMService)) *aiinfrav1alpha1.VLLMService {
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v0.11.0", ModelPath: "/models/qwen", ModelName: "qwen",
 			Resources: corev1.ResourceRequirements{Limits: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("1")}},
@@ -46,8 +46,8 @@ func (r *routeEnv) gateway(name string, mutate ...func(*gatewayv1.Listener)) *ga
 		m(&l)
 	}
 	return &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.infra, Name: name},
-		Spec:       gatewayv1.GatewaySpec{GatewayClassName: "demo", Listeners: []gatewayv1.Listener{l}},
+		Namespace: r.infra, Name: name,
+		Spec: gatewayv1.GatewaySpec{GatewayClassName: "demo", Listeners: []gatewayv1.Listener{l}},
 	}
 }
 
@@ -78,7 +78,7 @@ func (r *routeEnv) createBoundPVC() *corev1.PersistentVolumeClaim {
 
 func claim() *corev1.PersistentVolumeClaim {
 	return &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: "models"},
+		Name: "models",
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadOnlyMany},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},

@@ -109,7 +109,7 @@ func TestGatewayInAnotherNamespace(t *testing.T) {
 	admit := func(from gatewayv1.FromNamespaces, selector map[string]string) {
 		t.Helper()
 		change(r, gateway, func(g *gatewayv1.Gateway) {
-			n := &gatewayv1.RouteNamespaces{From: ptr.To(from)}
+			n := &gatewayv1.RouteNamespaces{From: new(from)}
 			if selector != nil {
 				n.Selector = &metav1.LabelSelector{MatchLabels: selector}
 			}
@@ -128,7 +128,7 @@ func TestGatewayInAnotherNamespace(t *testing.T) {
 	admit(gatewayv1.NamespacesFromSelector, map[string]string{"llm": "yes"})
 	r.waitForConditionWithin(soon, v, "RouteReady", metav1.ConditionFalse, "NotAllowedByListener", "llm=yes")
 
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: r.team}}
+	ns := &corev1.Namespace{Name: r.team}
 	change(r, ns, func(ns *corev1.Namespace) { ns.Labels["llm"] = "yes" })
 	r.waitForConditionWithin(soon, v, "RouteReady", metav1.ConditionTrue, "RouteAccepted")
 	change(r, ns, func(ns *corev1.Namespace) { delete(ns.Labels, "llm") })
@@ -271,8 +271,8 @@ func TestHTTPRouteOfAnotherOwnerIsNotChanged(t *testing.T) {
 	t.Parallel()
 	r := newRouteEnv(t)
 	other := &gatewayv1.HTTPRoute{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen"},
-		Spec:       gatewayv1.HTTPRouteSpec{Hostnames: []gatewayv1.Hostname{"other.example.com"}},
+		Name: "qwen",
+		Spec: gatewayv1.HTTPRouteSpec{Hostnames: []gatewayv1.Hostname{"other.example.com"}},
 	}
 	v := vllmService("qwen", r.routedTo("llm", "qwen.example.com"))
 	r.create(r.gateway("llm"), other, v)
@@ -337,8 +337,8 @@ func TestTwoGatewayControllersWriteStatusParents(t *testing.T) {
 
 	// Once the class names the controller of the Gateway, only its status counts.
 	class := &gatewayv1.GatewayClass{
-		ObjectMeta: metav1.ObjectMeta{Name: "class-" + r.team},
-		Spec:       gatewayv1.GatewayClassSpec{ControllerName: otherController},
+		Name: "class-" + r.team,
+		Spec: gatewayv1.GatewayClassSpec{ControllerName: otherController},
 	}
 	if err := r.client.Create(background, class); err != nil {
 		t.Fatal(err)

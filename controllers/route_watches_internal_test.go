@@ -14,7 +14,7 @@ import (
 func TestUnwatchedNamespaceIsNotListed(t *testing.T) {
 	served := []string{"team"}
 	r := &routes{Routes: &gather.Routes{Watched: func(ns string) bool { return slices.Contains(served, ns) }}}
-	other := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "kube-public"}}
+	other := &metav1.PartialObjectMetadata{Name: "kube-public"}
 	if got := r.forNamespace(routedModelServings)(t.Context(), other); len(got) > 0 {
 		t.Errorf("requests %v, want none", got)
 	}

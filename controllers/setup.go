@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -76,7 +75,7 @@ func (o Options) controller() controller.Options {
 	return controller.Options{
 		MaxConcurrentReconciles: o.MaxConcurrentReconciles,
 		RateLimiter:             o.backoff(),
-		SkipNameValidation:      ptr.To(o.SkipNameValidation),
+		SkipNameValidation:      new(o.SkipNameValidation),
 	}
 }
 
@@ -123,5 +122,5 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err := setupSchemaChanges(mgr, opts, capabilities, policies); err != nil {
 		return err
 	}
-	return capabilities.SetupWithManager(mgr, controller.Options{SkipNameValidation: ptr.To(opts.SkipNameValidation)})
+	return capabilities.SetupWithManager(mgr, controller.Options{SkipNameValidation: new(opts.SkipNameValidation)})
 }

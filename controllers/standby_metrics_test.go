@@ -55,16 +55,16 @@ func TestTheRunbookEndsAStandby(t *testing.T) {
 }
 
 func (env *testEnv) setTaints(taints string) {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}}
+	node := &corev1.Node{Name: env.kubelet.Node}
 	env.must(env.client.Patch(background, node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"taints": `+taints+`}}`))))
 }
 
 // bindToNewNode waits for a Pod, and schedules it on a node of its own.
 func (env *testEnv) bindToNewNode(podName string) {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "second-" + env.kubelet.Node}}
+	node := &corev1.Node{Name: "second-" + env.kubelet.Node}
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	env.must(env.client.Create(background, node))
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: podName}}
+	pod := &corev1.Pod{Namespace: env.ns, Name: podName}
 	gangwaytesting.Eventually(env, "the Pod is bound", func(ctx context.Context) error {
 		binding := &corev1.Binding{ObjectMeta: pod.ObjectMeta, Target: corev1.ObjectReference{Kind: "Node", Name: node.Name}}
 		return env.client.SubResource("binding").Create(ctx, pod, binding)

@@ -74,7 +74,7 @@ func (env *testEnv) startKubelet() {
 			env.Log(env.describe())
 		}
 		// Each later manager would read the Node.
-		env.must(client.IgnoreNotFound(env.client.Delete(background, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})))
+		env.must(client.IgnoreNotFound(env.client.Delete(background, &corev1.Node{Name: env.kubelet.Node})))
 	})
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
@@ -27,7 +26,7 @@ func TestNoWritesInTerminatingNamespace(t *testing.T) {
 	})
 
 	// No namespace controller runs here, so the Namespace keeps terminating.
-	env.delete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.ns}})
+	env.delete(&corev1.Namespace{Name: env.ns})
 	gangwaytesting.Eventually(env, "the cache has the terminating Namespace", func(ctx context.Context) error {
 		ns, err := gather.Namespace(ctx, env.manager.GetCache(), env.ns)
 		if err != nil {
@@ -41,7 +40,7 @@ func TestNoWritesInTerminatingNamespace(t *testing.T) {
 	pods := env.pods(ms)
 	env.delete(pods["ms-0-prefill-0-0"])
 	env.delete(pods["ms-0-decode-0-0"])
-	env.delete(&schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "ms-0"}})
+	env.delete(&schedulingv1beta1.PodGroup{Namespace: env.ns, Name: "ms-0"})
 	env.delete(deployment)
 	env.catchUp(&corev1.Pod{}, &schedulingv1beta1.PodGroup{}, deployment)
 	env.expectSkipped(ms)

@@ -31,7 +31,7 @@ func TestUpgradeContinuesMovesAndReplacements(t *testing.T) {
 		env.startKubelet()
 		env.store(objects)
 		model := func(name string) *workloadv1alpha1.ModelServing {
-			ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			ms := &workloadv1alpha1.ModelServing{Namespace: env.ns, Name: name}
 			env.get(ms)
 			return ms
 		}
@@ -84,7 +84,7 @@ func (env *testEnv) createNodes(nodes []string, terminating string) {
 	env.Helper()
 	for _, name := range nodes {
 		node := &corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
+			Name: name,
 			Status: corev1.NodeStatus{
 				Allocatable: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("110")},
 				Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},

@@ -40,7 +40,7 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 		env.store(objects)
 		models := map[string]*workloadv1alpha1.ModelServing{}
 		for _, name := range []string{"rolling", "surge", "in-place", "drained", "sleeping"} {
-			models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			models[name] = &workloadv1alpha1.ModelServing{Namespace: env.ns, Name: name}
 			env.get(models[name])
 		}
 
@@ -124,14 +124,14 @@ func (env *testEnv) finish(ms *workloadv1alpha1.ModelServing, wantKept int) {
 // wakeBoth reports a request for the sleeping models. They must wake with the templates with which they fell asleep.
 func (env *testEnv) wakeBoth(ms *workloadv1alpha1.ModelServing) {
 	env.Helper()
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "sleeping-vllm"}}
+	d := &appsv1.Deployment{Namespace: env.ns, Name: "sleeping-vllm"}
 	env.get(d)
 	if pods := env.allPods(ms); len(pods) > 0 || *d.Spec.Replicas > 0 {
 		env.Fatalf("the models do not sleep: %d Pods, and %d replicas of the Deployment", len(pods), *d.Spec.Replicas)
 	}
 	revision, template := ms.Status.UpdateRevision, d.Spec.Template.DeepCopy()
 	for _, name := range []string{ms.Name, d.Name} {
-		route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+		route := &gatewayv1.HTTPRoute{Namespace: env.ns, Name: name}
 		env.get(route)
 		meta.FindStatusCondition(route.Status.Parents[0].Conditions, names.ConditionIdle).Status = metav1.ConditionFalse
 		env.must(env.client.Status().Update(env.Context(), route))

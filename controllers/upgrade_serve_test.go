@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/kubetest"
@@ -26,7 +24,7 @@ func TestUpgradeKeepsModelsOfServe(t *testing.T) {
 
 		for _, o := range objects {
 			if o.GetKind() == workloadv1alpha1.ModelServingKind {
-				env.expectSamePodsAfterLoss(&workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: o.GetName()}})
+				env.expectSamePodsAfterLoss(&workloadv1alpha1.ModelServing{Namespace: env.ns, Name: o.GetName()})
 			}
 		}
 	})

@@ -36,7 +36,7 @@ func testUpgrade(t *testing.T, recorded []byte) {
 	t.Parallel()
 	env, objects := newRecordedEnv(t, recorded)
 	env.store(objects)
-	gang := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "gang"}}
+	gang := &corev1.Service{Namespace: env.ns, Name: "gang"}
 	env.get(gang)
 	env.startAndSettle()
 	var migration []string
@@ -50,8 +50,8 @@ func testUpgrade(t *testing.T, recorded []byte) {
 
 	env.expectRecordsKept(objects)
 
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "partition-0-server-0-0"}}
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "qwen-demo"}}
+	pod := &corev1.Pod{Namespace: env.ns, Name: "partition-0-server-0-0"}
+	service := &corev1.Service{Namespace: env.ns, Name: "qwen-demo"}
 	for _, o := range []client.Object{pod, service} {
 		env.get(o)
 		old := o.DeepCopyObject().(client.Object)
@@ -94,7 +94,7 @@ func (env *testEnv) templateMigration(objects []*unstructured.Unstructured) (wri
 		if o.GetKind() != "Deployment" || owner == nil || owner.Kind != "VLLMService" || o.GetAnnotations()["gangway.dev/pod-template"] != "" {
 			continue
 		}
-		recorded, d := &appsv1.Deployment{}, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: o.GetName()}}
+		recorded, d := &appsv1.Deployment{}, &appsv1.Deployment{Namespace: env.ns, Name: o.GetName()}
 		env.must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, recorded))
 		env.get(d)
 		env.must(gangwaytesting.Equal(recorded.Spec, d.Spec))

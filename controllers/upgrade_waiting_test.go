@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -39,7 +38,7 @@ func TestUpgradeKeepsWaiting(t *testing.T) {
 		env.store(objects)
 		models, before := map[string]*workloadv1alpha1.ModelServing{}, map[string]map[string]*corev1.Pod{}
 		for _, name := range []string{"stuck", "exited", "moving", "answering"} {
-			models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			models[name] = &workloadv1alpha1.ModelServing{Namespace: env.ns, Name: name}
 			before[name] = env.pods(models[name])
 		}
 
@@ -80,9 +79,9 @@ func withOwnCordonedNode(t *testing.T, recorded []byte) []byte {
 func (env *testEnv) createCordonedNode() string {
 	env.Helper()
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: "cordoned-" + env.ns},
-		Spec:       corev1.NodeSpec{Unschedulable: true},
-		Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
+		Name:   "cordoned-" + env.ns,
+		Spec:   corev1.NodeSpec{Unschedulable: true},
+		Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}},
 	}
 	env.must(env.client.Create(env.Context(), node))
 	env.Cleanup(func() { env.must(env.client.Delete(background, node)) })
@@ -92,7 +91,7 @@ func (env *testEnv) createCordonedNode() string {
 // endRequests reports in place of a Gateway that the drained Pods of a model have no requests left.
 func (env *testEnv) endRequests(ms *workloadv1alpha1.ModelServing) {
 	env.Helper()
-	route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: ms.Name}}
+	route := &gatewayv1.HTTPRoute{Namespace: env.ns, Name: ms.Name}
 	env.get(route)
 	env.get(ms)
 	report := podreport.Read(route, ms.UID)

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -30,7 +29,7 @@ func TestUpgradeKeepsPlacesOfWeightsAndRanks(t *testing.T) {
 		env.expectUpgradeKeeps(objects)
 
 		model := func(name string) *workloadv1alpha1.ModelServing {
-			return &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			return &workloadv1alpha1.ModelServing{Namespace: env.ns, Name: name}
 		}
 		for _, name := range []string{"in-pod", "on-node", "ranks"} {
 			env.expectSamePodsAfterLoss(model(name))

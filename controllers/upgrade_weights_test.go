@@ -36,7 +36,7 @@ func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
 		models := map[string]*workloadv1alpha1.ModelServing{}
 		for _, o := range objects {
 			if name := o.GetName(); o.GetKind() == workloadv1alpha1.ModelServingKind {
-				models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+				models[name] = &workloadv1alpha1.ModelServing{Namespace: env.ns, Name: name}
 				env.expectSamePodsAfterLoss(models[name])
 			}
 		}

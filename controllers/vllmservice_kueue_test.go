@@ -133,7 +133,7 @@ func TestSuspendedDownloadIsReportedAndLeftAlone(t *testing.T) {
 	v := vllmService("qwen")
 	v.Spec.Storage, v.Spec.ModelPath, v.Spec.Weights = aiinfrav1alpha1.Storage{}, "Qwen/Qwen3-8B", &workloadv1alpha1.WeightsSpec{}
 	r.create(v)
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: weightsjob.Name(v)}}
+	job := &batchv1.Job{Namespace: v.Namespace, Name: weightsjob.Name(v)}
 	r.waitForObject(job)
 	change(r, job, func(job *batchv1.Job) { job.Labels[kueue.LabelQueue], job.Spec.Suspend = kueue.DefaultQueue, new(true) })
 	r.waitForCondition(v, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionFalse, workloadv1alpha1.ReasonWaitingForQuota, `queue "default"`, string(job.UID))

@@ -21,7 +21,7 @@ func TestDesiredReplicas(t *testing.T) {
 		"asleep":         {new(int32(3)), metav1.ConditionTrue, 0},
 		"scaled to zero": {new(int32(0)), metav1.ConditionFalse, 0},
 	} {
-		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "llm"}}
+		v := &aiinfrav1alpha1.VLLMService{Namespace: "team", Name: "llm"}
 		v.Spec.Replicas = tc.replicas
 		reportVLLMMetrics(v, &aiinfrav1alpha1.VLLMServiceStatus{Conditions: []metav1.Condition{{Type: workloadv1alpha1.ConditionAsleep, Status: tc.asleep}}})
 		if got := testutil.ToFloat64(vllmReplicasDesired); got != tc.want {

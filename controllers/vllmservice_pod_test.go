@@ -30,7 +30,7 @@ func TestHubModelWithVolumesAndAnnotations(t *testing.T) {
 	// The API server adds defaults to these.
 	v.Spec.InitContainers = []corev1.Container{{Name: "prepare", Image: "example.com/prepare"}}
 	v.Spec.Volumes = []corev1.Volume{
-		{Name: "token", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "token"}}},
+		{Name: "token", Secret: &corev1.SecretVolumeSource{SecretName: "token"}},
 	}
 	r.create(v)
 	d := deploymentOf(v)
@@ -60,7 +60,7 @@ func TestImageVolume(t *testing.T) {
 	r.createBoundPVC()
 	v := vllmService("qwen")
 	v.Spec.Volumes = []corev1.Volume{
-		{Name: "adapter", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: "example.com/adapter:1"}}},
+		{Name: "adapter", Image: &corev1.ImageVolumeSource{Reference: "example.com/adapter:1"}},
 	}
 	r.create(v)
 	r.waitForCondition(v, "DeploymentReady", metav1.ConditionFalse, "DeploymentProgressing")

@@ -6,7 +6,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -61,6 +60,6 @@ func keepSpecAndStatus(obj any) (any, error) {
 // namedByLabel returns a function that maps an object to the model named in the given label.
 func namedByLabel(label string) handler.MapFunc {
 	return func(_ context.Context, obj client.Object) []reconcile.Request {
-		return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: obj.GetNamespace(), Name: obj.GetLabels()[label]}}}
+		return []reconcile.Request{{Namespace: obj.GetNamespace(), Name: obj.GetLabels()[label]}}
 	}
 }

@@ -20,10 +20,9 @@ import (
 )
 
 func podOfReplicaSet(ns, name, replicaSet string) *corev1.Pod {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+	pod := &corev1.Pod{
 		Namespace: ns, Name: name, Labels: map[string]string{names.LabelVLLMService: "qwen", "pod-template-hash": "abc"},
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: replicaSet, UID: "set", Controller: new(true)}},
-	}}
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: replicaSet, UID: "set", Controller: new(true)}}}
 	pod.Spec.Containers = []corev1.Container{{Name: "vllm", Image: "vllm"}}
 	return pod
 }
@@ -32,7 +31,7 @@ func TestAVLLMServiceDeletesOnlyThePodsOfItsDeployment(t *testing.T) {
 	t.Parallel()
 	for replicaSet, want := range map[string]bool{"qwen-abc": true, "qwen-other-abc": false} {
 		c, ns := shared.Client, shared.Namespace(t, nil)
-		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "qwen", UID: "qwen"}}
+		v := &aiinfrav1alpha1.VLLMService{Namespace: ns, Name: "qwen", UID: "qwen"}
 		pod := podOfReplicaSet(ns, "pod", replicaSet)
 		if err := c.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)

@@ -24,13 +24,12 @@ func (r *routeEnv) addPriorityClassPolicy(class string) {
 	kubetest.NeedsKubernetes(r, shared.Config, "1.37")
 	match := &admissionregistrationv1.MatchResources{
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: r.team}},
-		ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{
+		ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{
 			Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-			Rule:       admissionregistrationv1.Rule{APIGroups: []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"}},
-		}}},
+			APIGroups:  []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"}}},
 	}
 	policy := &admissionregistrationv1.MutatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: "prioritize-" + r.team},
+		Name: "prioritize-" + r.team,
 		Spec: admissionregistrationv1.MutatingAdmissionPolicySpec{
 			MatchConstraints: match, ReinvocationPolicy: admissionregistrationv1.NeverReinvocationPolicy,
 			Mutations: []admissionregistrationv1.Mutation{{
@@ -41,8 +40,8 @@ func (r *routeEnv) addPriorityClassPolicy(class string) {
 		},
 	}
 	binding := &admissionregistrationv1.MutatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: policy.Name},
-		Spec:       admissionregistrationv1.MutatingAdmissionPolicyBindingSpec{PolicyName: policy.Name},
+		Name: policy.Name,
+		Spec: admissionregistrationv1.MutatingAdmissionPolicyBindingSpec{PolicyName: policy.Name},
 	}
 	for _, obj := range []client.Object{policy, binding} {
 		if err := r.client.Create(background, obj); err != nil {
@@ -52,7 +51,7 @@ func (r *routeEnv) addPriorityClassPolicy(class string) {
 	}
 	gangwaytesting.Eventually(r, "the policy to take effect", func(context.Context) error {
 		d := &appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Namespace: r.team, Name: "probe"},
+			Namespace: r.team, Name: "probe",
 			Spec: appsv1.DeploymentSpec{
 				Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}},
 				Template: corev1.PodTemplateSpec{

@@ -30,11 +30,9 @@ func TestRevertReturnsToTheReplicaSetOfAnEarlierRelease(t *testing.T) {
 	earlier.Spec.Image = working
 	earlier.Spec.StartupProbe = &aiinfrav1alpha1.Probe{PeriodSeconds: new(int32(10))}
 	set := &appsv1.ReplicaSet{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: d.Name + "-abc", Annotations: map[string]string{"gangway.dev/pod-defaults": "7"},
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(d, appsv1.SchemeGroupVersion.WithKind("Deployment"))},
-		},
-		Spec: appsv1.ReplicaSetSpec{Selector: d.Spec.Selector, Template: vllm.Deployment(earlier).Spec.Template},
+		Name: d.Name + "-abc", Annotations: map[string]string{"gangway.dev/pod-defaults": "7"},
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(d, appsv1.SchemeGroupVersion.WithKind("Deployment"))},
+		Spec:            appsv1.ReplicaSetSpec{Selector: d.Spec.Selector, Template: vllm.Deployment(earlier).Spec.Template},
 	}
 	set.Spec.Template.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "abc"
 	r.create(set)

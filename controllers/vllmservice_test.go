@@ -272,8 +272,8 @@ func TestPodErrorsAreReported(t *testing.T) {
 	template := deploymentOf(v)
 	r.waitForObject(template)
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen-abc", Labels: template.Spec.Template.Labels},
-		Spec:       template.Spec.Template.Spec,
+		Name: "qwen-abc", Labels: template.Spec.Template.Labels,
+		Spec: template.Spec.Template.Spec,
 	}
 	r.create(pod)
 	r.waitForCondition(v, "Ready", metav1.ConditionFalse, "ReplicasNotReady", `0 of 1 replicas are Ready; Pod "qwen-abc"`)
@@ -295,7 +295,7 @@ func TestDeploymentAndServiceOfAnotherOwnerAreNotChanged(t *testing.T) {
 	r := newRouteEnv(t)
 	labels := map[string]string{"app": "web"}
 	d := &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen"},
+		Name: "qwen",
 		Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: labels},
 			Template: corev1.PodTemplateSpec{
@@ -305,8 +305,8 @@ func TestDeploymentAndServiceOfAnotherOwnerAreNotChanged(t *testing.T) {
 		},
 	}
 	s := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen"},
-		Spec:       corev1.ServiceSpec{Selector: labels, Ports: []corev1.ServicePort{{Port: 80}}},
+		Name: "qwen",
+		Spec: corev1.ServiceSpec{Selector: labels, Ports: []corev1.ServicePort{{Port: 80}}},
 	}
 	r.create(d, s, r.gateway("llm"))
 	v := vllmService("qwen", r.routedTo("llm", "qwen.example.com"))
@@ -339,8 +339,8 @@ func TestInvalidServiceNameIsReported(t *testing.T) {
 	r.create(v)
 	// Each version of Kubernetes has its own words for the rule.
 	refusal := r.client.Create(background, &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: v.Name},
-		Spec:       corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone},
+		Namespace: v.Namespace, Name: v.Name,
+		Spec: corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone},
 	})
 	if refusal == nil {
 		t.Fatal("the API server accepts the name")
@@ -384,8 +384,8 @@ func TestExceededDeploymentQuotaIsReported(t *testing.T) {
 	r := newRouteEnv(t)
 	r.createBoundPVC()
 	quota := &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Name: "none"},
-		Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"count/deployments.apps": *zero}},
+		Name: "none",
+		Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"count/deployments.apps": *zero}},
 	}
 	r.create(quota)
 	changeStatus(r, quota, func(q *corev1.ResourceQuota) {

@@ -77,17 +77,13 @@ func setLabelByPolicy(t *testing.T, namespace, resource, key, value string) (rem
 	t.Helper()
 	kubetest.NeedsKubernetes(t, restConfig, "1.37")
 	policy := &admissionregistrationv1.MutatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Name: namespace,
 		Spec: admissionregistrationv1.MutatingAdmissionPolicySpec{
 			MatchConstraints: &admissionregistrationv1.MatchResources{
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
 				ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{
-					RuleWithOperations: admissionregistrationv1.RuleWithOperations{
-						Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-						Rule: admissionregistrationv1.Rule{
-							APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{resource},
-						},
-					},
+					Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
+					APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{resource},
 				}},
 			},
 			ReinvocationPolicy: admissionregistrationv1.IfNeededReinvocationPolicy,
@@ -114,8 +110,8 @@ func setLabelByPolicy(t *testing.T, namespace, resource, key, value string) (rem
 	t.Cleanup(remove)
 	gangwaytesting.Eventually(t, "the policy applies", func(ctx context.Context) error {
 		probe := &corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"},
-			Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
+			Namespace: namespace, Name: "probe",
+			Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
 		}
 		if err := k8s.Create(ctx, probe, client.DryRunAll); err != nil {
 			return err

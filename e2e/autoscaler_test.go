@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
@@ -83,8 +82,8 @@ func metricsServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	service := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Name: "metrics", Namespace: namespace(t)},
-		Spec:       corev1.ServiceSpec{Type: corev1.ServiceTypeExternalName, ExternalName: "localhost"},
+		Name: "metrics", Namespace: namespace(t),
+		Spec: corev1.ServiceSpec{Type: corev1.ServiceTypeExternalName, ExternalName: "localhost"},
 	}
 	registration := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService",
@@ -112,13 +111,13 @@ func metricsServer(t *testing.T) {
 func scaleAutomatically(t *testing.T, target client.Object, apiVersion, kind string) *autoscalingv2.HorizontalPodAutoscaler {
 	t.Helper()
 	autoscaler := &autoscalingv2.HorizontalPodAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Name: target.GetName(), Namespace: target.GetNamespace()},
+		Name: target.GetName(), Namespace: target.GetNamespace(),
 		Spec: autoscalingv2.HorizontalPodAutoscalerSpec{
 			ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{APIVersion: apiVersion, Kind: kind, Name: target.GetName()},
 			MinReplicas:    ptr.To[int32](1), MaxReplicas: 5,
 			Metrics: []autoscalingv2.MetricSpec{{Type: autoscalingv2.ResourceMetricSourceType, Resource: &autoscalingv2.ResourceMetricSource{
 				Name:   corev1.ResourceMemory,
-				Target: autoscalingv2.MetricTarget{Type: autoscalingv2.AverageValueMetricType, AverageValue: ptr.To(resource.MustParse("100Mi"))},
+				Target: autoscalingv2.MetricTarget{Type: autoscalingv2.AverageValueMetricType, AverageValue: new(resource.MustParse("100Mi"))},
 			}}},
 		},
 	}
@@ -172,8 +171,8 @@ func testAutoscalerOfRole(t *testing.T) {
 	create(t, ms)
 	waitReady(t, ms)
 	adapter := &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: "server", Namespace: ms.Namespace},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server"},
+		Name: "server", Namespace: ms.Namespace,
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server"},
 	}
 	create(t, adapter)
 	autoscaler := scaleAutomatically(t, adapter, gangwayv1alpha1.GroupVersion.String(), gangwayv1alpha1.RoleScalingAdapterKind)

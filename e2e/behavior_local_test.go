@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"context"
+	"maps"
 	"path"
 	"testing"
 	"time"
@@ -75,9 +76,7 @@ func annotate(t *testing.T, o client.Object, annotations map[string]string) {
 	if all == nil {
 		all = map[string]string{}
 	}
-	for k, v := range annotations {
-		all[k] = v
-	}
+	maps.Copy(all, annotations)
 	o.SetAnnotations(all)
 	if err := k8s.Patch(t.Context(), o, client.MergeFrom(before)); err != nil {
 		t.Fatalf("annotate %T %q: %v", o, o.GetName(), err)

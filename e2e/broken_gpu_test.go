@@ -170,7 +170,7 @@ func TestDRAModelLeavesAGPUThatCannotBePrepared(t *testing.T) {
 	m := serveFragileModelIn(t, p.pool, corev1.DefaultSchedulerName, 1, p.specWithClaim())
 	pod := &mustPods(t, m.ms, nil)[0]
 	create(t, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: p.namespace, Name: "unrelated"},
+		Namespace: p.namespace, Name: "unrelated",
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: p.namespace, Name: pod.Name, UID: "earlier"},
 		Type:           corev1.EventTypeWarning, Reason: "FailedPrepareDynamicResources", Message: "about an earlier Pod", Count: 9, LastTimestamp: metav1.Now(),
 	})
@@ -183,7 +183,7 @@ func TestDRAModelLeavesAGPUThatCannotBePrepared(t *testing.T) {
 	}
 	p.awaitWhy(m.ms, "waits for the kubelet to start the containers")
 	create(t, &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: p.namespace, Name: "prepare"},
+		Namespace: p.namespace, Name: "prepare",
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: p.namespace, Name: pod.Name, UID: pod.UID},
 		Type:           corev1.EventTypeWarning, Reason: "FailedPrepareDynamicResources", Message: message, Count: 3, LastTimestamp: metav1.Now(),
 	})

@@ -153,7 +153,7 @@ var causes = []struct {
 			// queue each needed all GPUs of a pool, both would fall just short. The spare GPUs satisfy this queue in the first round.
 			w.addNodes(1, "gpu=16")
 			createForTest(w.T, &schedulingv1beta1.Queue{
-				ObjectMeta: metav1.ObjectMeta{Name: w.namespace}, Spec: schedulingv1beta1.QueueSpec{Capability: w.resources("gpu=4")},
+				Name: w.namespace, Spec: schedulingv1beta1.QueueSpec{Capability: w.resources("gpu=4")},
 			})
 			kubectl(w.T, "annotate", "namespace", w.namespace, names.AnnotationQueue+"="+w.namespace)
 			w.apply(1, w.spec("gpu=8"))

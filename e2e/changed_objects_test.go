@@ -9,7 +9,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -72,7 +71,7 @@ func TestObjectsFollowTheVLLMService(t *testing.T) {
 	v.Namespace = namespace(t)
 	v.Spec.GatewayRef.Namespace = v.Namespace
 	create(t, v, &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: v.Spec.GatewayRef.Name},
+		Namespace: v.Namespace, Name: v.Spec.GatewayRef.Name,
 		Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "demo",
 			Listeners:        []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},

@@ -10,7 +10,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
@@ -48,7 +47,7 @@ func TestExistingPodIsANameConflict(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
-	other := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "single-0-server-0-0"}}
+	other := &corev1.Pod{Namespace: ms.Namespace, Name: "single-0-server-0-0"}
 	other.Spec.Containers = []corev1.Container{{Name: "c", Image: imageName(1)}}
 	create(t, other, ms)
 	waitCondition(t, ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonNameConflict)
@@ -131,7 +130,7 @@ func TestQuickUpdatesEndWithTheLastOne(t *testing.T) {
 	for i, replicas := range []int32{5, 1, 4, 0, 2, 3} {
 		image = imageName(i + 2)
 		edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
-			ms.Spec.Replicas = ptr.To(replicas)
+			ms.Spec.Replicas = new(replicas)
 			setImage(ms, 0, image)
 		})
 	}

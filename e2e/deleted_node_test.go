@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,12 +22,10 @@ func TestPodOnADeletedNodeIsForceDeleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        "to-delete",
-			Labels:      map[string]string{"type": "kwok"},
-			Annotations: template.Annotations,
-		},
-		Status: corev1.NodeStatus{Capacity: template.Status.Capacity, Allocatable: template.Status.Allocatable},
+		Name:        "to-delete",
+		Labels:      map[string]string{"type": "kwok"},
+		Annotations: template.Annotations,
+		Status:      corev1.NodeStatus{Capacity: template.Status.Capacity, Allocatable: template.Status.Allocatable},
 	}
 	create(t, node)
 	t.Cleanup(func() { _ = k8s.Delete(context.Background(), node) })

@@ -28,7 +28,7 @@ import (
 // This test does not run in parallel, because its namespace would be deleted only after those of dozens of other tests.
 func TestNamespaceDeletionCausesNoRecovery(t *testing.T) {
 	gangwaytesting.Variant(t)
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}
+	ns := &corev1.Namespace{GenerateName: "e2e-"}
 	create(t, ns)
 	ms := singleRole(t, 2, 1)
 	ms.Namespace = ns.Name
@@ -220,8 +220,8 @@ func TestDrainedNode(t *testing.T) {
 
 // disruptionBudget returns the PodDisruptionBudget of docs/evictions.md.
 func disruptionBudget(ms *workloadv1alpha1.ModelServing, minAvailable int32) *policyv1.PodDisruptionBudget {
-	budget := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: ms.Name}}
-	budget.Spec.MinAvailable = ptr.To(intstr.FromInt32(minAvailable))
+	budget := &policyv1.PodDisruptionBudget{Namespace: ms.Namespace, Name: ms.Name}
+	budget.Spec.MinAvailable = new(intstr.FromInt32(minAvailable))
 	budget.Spec.UnhealthyPodEvictionPolicy = ptr.To(policyv1.AlwaysAllow)
 	budget.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{names.LabelModelServing: ms.Name}}
 	return budget

@@ -328,8 +328,8 @@ func TestDRANamesTheHoldersOfAllDevices(t *testing.T) {
 	p.addGPUNode(nvidia.H100, 4)
 	p.awaitDevices(p.mustServe("org/8b", "first", ""), "1 "+nvidia.H100.Name)
 	other := namespace(t)
-	claim := &resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: other, Name: "experiment"}, Spec: nvidia.ClaimSpec(dra.ClassGPU, 3)}
-	notebook := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: other, Name: "notebook"}, Spec: p.spec("")}
+	claim := &resourcev1.ResourceClaim{Namespace: other, Name: "experiment", Spec: nvidia.ClaimSpec(dra.ClassGPU, 3)}
+	notebook := &corev1.Pod{Namespace: other, Name: "notebook", Spec: p.spec("")}
 	notebook.Spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimName: &claim.Name}}
 	notebook.Spec.Containers[0].Resources.Claims = []corev1.ResourceClaim{{Name: "gpu"}}
 	create(t, claim)
@@ -361,7 +361,7 @@ func TestDRAQuotaOnADeviceClass(t *testing.T) {
 	p := newDRAPool(t)
 	p.addGPUNode(nvidia.H100, 4)
 	const limit = dra.ClassGPU + corev1.ResourceClaimsPerClass
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "team"}}
+	quota := &corev1.ResourceQuota{Namespace: p.namespace, Name: "team"}
 	quota.Spec.Hard = corev1.ResourceList{corev1.ResourceName(limit): resource.MustParse("1")}
 	create(t, quota)
 	gangwaytesting.Eventually(t, "the quota applies", func(ctx context.Context) error {
@@ -429,7 +429,7 @@ func TestDRAManifestOfTheManual(t *testing.T) {
 func TestDRAWarningAboutASharedClaim(t *testing.T) {
 	gangwaytesting.Variant(t)
 	p := newDRAPool(t)
-	create(t, &resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "shared"}, Spec: nvidia.ClaimSpec(dra.ClassGPU, 2)})
+	create(t, &resourcev1.ResourceClaim{Namespace: p.namespace, Name: "shared", Spec: nvidia.ClaimSpec(dra.ClassGPU, 2)})
 	spec := p.spec("")
 	spec.ResourceClaims = []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimName: new("shared")}}
 	spec.Containers[0].Resources.Claims = []corev1.ResourceClaim{{Name: "gpu"}}

@@ -69,9 +69,9 @@ func addReservedNode(t *testing.T, ms *workloadv1alpha1.ModelServing, suffix str
 	// Other tests count the GPUs of the cluster.
 	delete(like.Status.Allocatable, "nvidia.com/gpu")
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: ms.Namespace + "-" + suffix, Labels: map[string]string{key: ms.Namespace}, Annotations: like.Annotations},
-		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoSchedule}}},
-		Status:     corev1.NodeStatus{Capacity: like.Status.Allocatable, Allocatable: like.Status.Allocatable},
+		Name: ms.Namespace + "-" + suffix, Labels: map[string]string{key: ms.Namespace}, Annotations: like.Annotations,
+		Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoSchedule}}},
+		Status: corev1.NodeStatus{Capacity: like.Status.Allocatable, Allocatable: like.Status.Allocatable},
 	}
 	for _, template := range templates(&ms.Spec.Template.Roles[0]) {
 		template.Spec.NodeSelector = map[string]string{key: ms.Namespace}

@@ -50,9 +50,9 @@ func TestWarningsNameTheFieldsThatAreDropped(t *testing.T) {
 	}
 	ms := singleRole(t, 1, 0)
 	spec := &ms.Spec.Template.Roles[0].EntryTemplate.Spec
-	spec.Volumes = []corev1.Volume{{Name: "model", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: imageName(2)}}}}
+	spec.Volumes = []corev1.Volume{{Name: "model", Image: &corev1.ImageVolumeSource{Reference: imageName(2)}}}
 	spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1")}}
-	spec.HostUsers = ptr.To(false)
+	spec.HostUsers = new(false)
 	spec.Containers[0].SecurityContext = &corev1.SecurityContext{ProcMount: ptr.To(corev1.UnmaskedProcMount)}
 	apply("-f", writeManifest(t, ms))
 	waitReady(t, ms)

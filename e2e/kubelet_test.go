@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -63,8 +62,8 @@ func TestPodWaitsForItsImages(t *testing.T) {
 func barePod(t *testing.T, image string) *corev1.Pod {
 	t.Helper()
 	p := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace(t), Name: "bare"},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: image}}},
+		Namespace: namespace(t), Name: "bare",
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: image}}},
 	}
 	gangwaytesting.Eventually(t, "the ServiceAccount of Pods", func(ctx context.Context) error {
 		return k8s.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: "default"}, &corev1.ServiceAccount{})

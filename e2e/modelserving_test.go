@@ -7,8 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
@@ -35,9 +33,9 @@ func singleRole(t *testing.T, replicas, workers int32) *workloadv1alpha1.ModelSe
 		}
 	}
 	ms := &workloadv1alpha1.ModelServing{
-		ObjectMeta: metav1.ObjectMeta{Name: "single", Namespace: namespace(t)},
+		Name: "single", Namespace: namespace(t),
 		Spec: workloadv1alpha1.ModelServingSpec{
-			Replicas: ptr.To(replicas),
+			Replicas: new(replicas),
 			Template: workloadv1alpha1.ServingGroup{
 				Roles: []workloadv1alpha1.Role{{
 					Name: "server", EntryTemplate: *template(), WorkerReplicas: workers, WorkerTemplate: template(),

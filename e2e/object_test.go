@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -38,7 +39,7 @@ func create(t *testing.T, objects ...client.Object) {
 // limitPods creates a ResourceQuota, and waits for its status. Until then, the API server admits any number of Pods.
 func limitPods(t *testing.T, namespace, name string, limit int64) *corev1.ResourceQuota {
 	t.Helper()
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	quota := &corev1.ResourceQuota{Namespace: namespace, Name: name}
 	quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: *resource.NewQuantity(limit, resource.DecimalSI)}
 	create(t, quota)
 	gangwaytesting.Eventually(t, "the quota is in effect", func(ctx context.Context) error {
@@ -111,9 +112,7 @@ func listObjects(t *testing.T, namespace string, lists ...client.ObjectList) []c
 func pods(ctx context.Context, ms *workloadv1alpha1.ModelServing, labels map[string]string) ([]corev1.Pod, error) {
 	var list corev1.PodList
 	match := client.MatchingLabels{names.LabelModelServing: ms.Name}
-	for k, v := range labels {
-		match[k] = v
-	}
+	maps.Copy(match, labels)
 	if err := k8s.List(ctx, &list, client.InNamespace(ms.Namespace), match); err != nil {
 		return nil, fmt.Errorf("list the Pods of %q: %w", ms.Name, err)
 	}

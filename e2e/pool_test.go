@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -50,9 +49,9 @@ func (p *pool) addNodes(n int, offers string, edits ...func(*corev1.Node)) {
 	allocatable := p.resources("pods=20 cpu=8 memory=64Gi ephemeral-storage=100Gi " + offers)
 	for range n {
 		node := &corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("%s-%d", p.namespace, len(p.nodes)), Labels: map[string]string{"type": "kwok"}},
-			Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: poolTaint, Value: p.namespace, Effect: corev1.TaintEffectNoSchedule}}},
-			Status:     corev1.NodeStatus{Capacity: maps.Clone(allocatable), Allocatable: maps.Clone(allocatable)},
+			Name: fmt.Sprintf("%s-%d", p.namespace, len(p.nodes)), Labels: map[string]string{"type": "kwok"},
+			Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: poolTaint, Value: p.namespace, Effect: corev1.TaintEffectNoSchedule}}},
+			Status: corev1.NodeStatus{Capacity: maps.Clone(allocatable), Allocatable: maps.Clone(allocatable)},
 		}
 		for _, edit := range edits {
 			edit(node)
@@ -84,7 +83,7 @@ func (p *pool) spec(requests string) corev1.PodSpec {
 
 // model returns a ModelServing whose only role has some Pods.
 func (p *pool) model(name string, pods int32, spec corev1.PodSpec) *workloadv1alpha1.ModelServing {
-	ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: name}}
+	ms := &workloadv1alpha1.ModelServing{Namespace: p.namespace, Name: name}
 	ms.Spec.Template.Roles = []workloadv1alpha1.Role{roleOf("server", pods, spec)}
 	return ms
 }
@@ -99,7 +98,7 @@ func roleOf(name string, pods int32, spec corev1.PodSpec) workloadv1alpha1.Role 
 // occupy puts a Pod of another tool on a node.
 func (p *pool) occupy(node int, name, requests string) {
 	p.Helper()
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: name}, Spec: p.spec(requests)}
+	pod := &corev1.Pod{Namespace: p.namespace, Name: name, Spec: p.spec(requests)}
 	pod.Spec.NodeName, pod.Spec.TerminationGracePeriodSeconds = p.nodes[node].Name, new(int64(0))
 	gangwaytesting.Eventually(p, "the namespace takes Pods", func(ctx context.Context) error { return k8s.Create(ctx, pod) })
 }

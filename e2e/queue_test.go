@@ -120,8 +120,8 @@ func TestQueueIsMissingThenFullThenClosed(t *testing.T) {
 	waitWarning(t, `queue "typo" does not exist`, "annotate", "ms/single", "-n", name, names.AnnotationQueue+"=typo")
 
 	queue := &schedulingv1beta1.Queue{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1")}},
+		Name: name,
+		Spec: schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1")}},
 	}
 	createForTest(t, queue)
 	full := fmt.Sprintf("queue %q has too little cpu left", name)
@@ -150,8 +150,8 @@ func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
 	big, neighbor, stranger := singleRole(t, 1, 0), singleRole(t, 1, 0), singleRole(t, 1, 0)
 	big.Name, neighbor.Namespace = "big", big.Namespace
 	queue := &schedulingv1beta1.Queue{
-		ObjectMeta: metav1.ObjectMeta{Name: stranger.Namespace},
-		Spec:       schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("12")}},
+		Name: stranger.Namespace,
+		Spec: schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("12")}},
 	}
 	createForTest(t, queue)
 	for ms, gpus := range map[*workloadv1alpha1.ModelServing]string{big: "10", neighbor: "4", stranger: "4"} {
@@ -183,7 +183,7 @@ func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
 	}
 
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: big.Namespace, Name: "small"},
+		Namespace: big.Namespace, Name: "small",
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: imageName(1), ModelName: "small", ModelPath: "/model", SchedulerName: names.SchedulerVolcano,
 			PodAnnotations: map[string]string{names.AnnotationQueue: queue.Name},
@@ -233,12 +233,12 @@ func configureVolcano(t *testing.T, old, replacement string) {
 	text := strings.Replace(string(original), old, replacement, 1)
 	write(text)
 	t.Cleanup(func() { write(string(original)) })
-	if err := k8s.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: volcano.ConfigNamespace}}); client.IgnoreAlreadyExists(err) != nil {
+	if err := k8s.Create(t.Context(), &corev1.Namespace{Name: volcano.ConfigNamespace}); client.IgnoreAlreadyExists(err) != nil {
 		t.Fatal(err)
 	}
 	createForTest(t, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: volcano.ConfigNamespace, Name: volcano.ConfigName},
-		Data:       map[string]string{volcano.ConfigKey: text},
+		Namespace: volcano.ConfigNamespace, Name: volcano.ConfigName,
+		Data: map[string]string{volcano.ConfigKey: text},
 	})
 }
 
@@ -246,7 +246,7 @@ func TestPriorityPreemptsInAFullCluster(t *testing.T) {
 	low, high := singleRole(t, int32(len(workerNodes(t))), 0), singleRole(t, 1, 1)
 	requestGPUs(low, "8")
 	requestGPUs(high, "8")
-	createForTest(t, &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: high.Namespace}, Value: 1000})
+	createForTest(t, &schedulingv1.PriorityClass{Name: high.Namespace, Value: 1000})
 	for _, template := range templates(&high.Spec.Template.Roles[0]) {
 		template.Spec.PriorityClassName = high.Namespace
 	}
@@ -268,7 +268,7 @@ func TestTopologyWithoutItsPluginIsReported(t *testing.T) {
 	createHyperNodes(t)
 	ms := singleRole(t, 1, 2)
 	requestGPUs(ms, "8") // three nodes, and a rack has two
-	ms.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{GroupPolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: ptr.To(1)}}
+	ms.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{GroupPolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: new(1)}}
 	const want = "without the network-topology-aware plugin; add that to ConfigMap"
 	kubectlWithWarning(t, want, "apply", "-f", writeManifest(t, ms))
 	waitMessage(t, ms, workloadv1alpha1.ConditionSchedulingSupported, workloadv1alpha1.ReasonFeatureIgnored, want)

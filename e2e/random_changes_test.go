@@ -74,20 +74,20 @@ func changeRandomField(t *testing.T, random *rand.Rand, ms *workloadv1alpha1.Mod
 			setSlowImage(ms, step+2)
 		case 2:
 			what = fmt.Sprintf("%d groups", n)
-			ms.Spec.Replicas = ptr.To(n)
+			ms.Spec.Replicas = new(n)
 		case 3:
 			what = fmt.Sprintf("%d role replicas", n%3)
-			first.Replicas = ptr.To(n % 3)
+			first.Replicas = new(n % 3)
 		case 4:
 			what = fmt.Sprintf("%d workers", n%3)
 			first.WorkerReplicas = n % 3
 		case 5:
 			what = fmt.Sprintf("partition %d", n)
 			if byRole {
-				first.Partition = ptr.To(intstr.FromInt32(n % 3))
+				first.Partition = new(intstr.FromInt32(n % 3))
 			} else {
-				rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(n))
-				rollingUpdate(ms).MaxSurge = ptr.To(intstr.FromInt32(n % 2))
+				rollingUpdate(ms).Partition = new(intstr.FromInt32(n))
+				rollingUpdate(ms).MaxSurge = new(intstr.FromInt32(n % 2))
 			}
 		case 6:
 			strategy.Paused = !strategy.Paused

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	nodev1 "k8s.io/api/node/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -23,7 +22,7 @@ import (
 func TestServeOnRealNodes(t *testing.T) {
 	gangwaytesting.Variant(t)
 	hub := startHubOfServe(t)
-	class := &nodev1.RuntimeClass{ObjectMeta: metav1.ObjectMeta{Name: "nvidia"}, Handler: "nvidia"}
+	class := &nodev1.RuntimeClass{Name: "nvidia", Handler: "nvidia"}
 	create(t, class)
 	defer remove(t, class)
 	// says is in the output without flags. The way out consists of flags, and of a node that is added before or after them.

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"testing/fstest"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
@@ -53,8 +52,8 @@ func reapply(t *testing.T, tool, serverSide string, replicas *int32) {
 	}
 	execute("assets/"+tool, args...)
 	create(t, &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: "server", Namespace: ms.Namespace},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server", Replicas: ptr.To[int32](3)},
+		Name: "server", Namespace: ms.Namespace,
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server", Replicas: ptr.To[int32](3)},
 	})
 	gangwaytesting.Eventually(t, "3 Pods", func(context.Context) error { return gangwaytesting.Equal(3, len(mustPods(t, ms, nil))) })
 	waitReady(t, ms)

@@ -51,7 +51,7 @@ func TestDeletedPodIsRecreatedAlone(t *testing.T) {
 			create(t, ms)
 			waitReady(t, ms)
 			before := uids(mustPods(t, ms, nil))
-			remove(t, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: tt.victim}})
+			remove(t, &corev1.Pod{Namespace: ms.Namespace, Name: tt.victim})
 			waitReplaced(t, ms, before, hasName(tt.victim))
 			waitReady(t, ms)
 		})
@@ -64,7 +64,7 @@ func TestGracePeriodAndBackOffSurviveAManagerRestart(t *testing.T) {
 	gangwaytesting.Variant(t)
 	const grace = 25 * time.Second // longer than the Lease of a killed manager
 	zero, waiting, failing := singleRole(t, 0, 0), singleRole(t, 1, 1), singleRole(t, 1, 1)
-	waiting.Spec.Template.RestartGracePeriodSeconds = ptr.To(int64(grace.Seconds()))
+	waiting.Spec.Template.RestartGracePeriodSeconds = new(int64(grace.Seconds()))
 	create(t, zero, waiting, failing)
 	waitReady(t, zero)
 	waitReady(t, waiting)

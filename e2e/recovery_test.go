@@ -81,13 +81,13 @@ func TestDeletedObjectsAreRecreated(t *testing.T) {
 
 	t.Run("a worker Pod is recreated with its role replica", func(t *testing.T) {
 		before := uids(mustPods(t, ms, nil))
-		remove(t, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "sample-0-decode-2-1"}})
+		remove(t, &corev1.Pod{Namespace: ms.Namespace, Name: "sample-0-decode-2-1"})
 		waitReplaced(t, ms, before, func(p corev1.Pod) bool { return p.Labels[names.LabelRoleID] == "decode-2" })
 	})
 	before := uids(mustPods(t, ms, nil))
 	for _, o := range []client.Object{
-		&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "sample-0-prefill-0-0"}},
-		&schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "sample-0"}},
+		&corev1.Service{Namespace: ms.Namespace, Name: "sample-0-prefill-0-0"},
+		&schedulingv1beta1.PodGroup{Namespace: ms.Namespace, Name: "sample-0"},
 	} {
 		t.Run(fmt.Sprintf("%T", o), func(t *testing.T) {
 			if err := k8s.Get(t.Context(), client.ObjectKeyFromObject(o), o); err != nil {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,8 +22,8 @@ func TestRoleScalingAdapterKeepsTheGang(t *testing.T) {
 	ms.Spec.Template.Roles[0].Replicas = ptr.To[int32](3)
 	ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{"server": 2}}
 	adapter := &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: "server", Namespace: ms.Namespace},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server"},
+		Name: "server", Namespace: ms.Namespace,
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: ms.Name, Role: "server"},
 	}
 	create(t, ms, adapter)
 	waitForAdapter := func(reason string, desired, current int32, message string) {

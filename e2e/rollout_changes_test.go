@@ -25,8 +25,8 @@ func TestOneUpdateChangesTemplatePartitionAndReplicas(t *testing.T) {
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
 		setSlowImage(ms, 2)
 		ms.Spec.Template.Roles[0].Replicas = ptr.To[int32](2)
-		rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(1))
-		rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(2))
+		rollingUpdate(ms).Partition = new(intstr.FromInt32(1))
+		rollingUpdate(ms).MaxUnavailable = new(intstr.FromInt32(2))
 	})
 	waitStable(t, ms)
 	verify(2)
@@ -59,8 +59,8 @@ func TestScalingDuringARolloutWithSurge(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms, verify := createMonitored(t, 5, func(ms *workloadv1alpha1.ModelServing) {
-		rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(0))
-		rollingUpdate(ms).MaxSurge = ptr.To(intstr.FromString("40%"))
+		rollingUpdate(ms).MaxUnavailable = new(intstr.FromInt32(0))
+		rollingUpdate(ms).MaxSurge = new(intstr.FromString("40%"))
 	})
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { setSlowImage(ms, 2) })
 	waitPod(t, ms, "of the last surge group", func(p *corev1.Pod) bool { return strings.HasPrefix(p.Name, "single-6-") })

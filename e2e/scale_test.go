@@ -69,19 +69,19 @@ func TestRolloutLimitsThatRoundToZero(t *testing.T) {
 		keepsPods bool
 	}{
 		{"a percentage of zero groups", 0, func(ms *workloadv1alpha1.ModelServing) {
-			rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromString("34%"))
+			rollingUpdate(ms).MaxUnavailable = new(intstr.FromString("34%"))
 		}, false},
 		{"a percentage of one group", 1, func(ms *workloadv1alpha1.ModelServing) {
-			rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromString("1%"))
+			rollingUpdate(ms).MaxUnavailable = new(intstr.FromString("1%"))
 		}, false},
 		{"a percentage of three groups", 3, func(ms *workloadv1alpha1.ModelServing) {
-			rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromString("34%"))
+			rollingUpdate(ms).MaxUnavailable = new(intstr.FromString("34%"))
 		}, false},
 		{"a partition that is the number of groups", 2, func(ms *workloadv1alpha1.ModelServing) {
-			rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(2))
+			rollingUpdate(ms).Partition = new(intstr.FromInt32(2))
 		}, true},
 		{"a partition above the number of groups", 2, func(ms *workloadv1alpha1.ModelServing) {
-			rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(7))
+			rollingUpdate(ms).Partition = new(intstr.FromInt32(7))
 		}, true},
 		{"a role without replicas", 1, func(ms *workloadv1alpha1.ModelServing) {
 			ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: workloadv1alpha1.RoleRollingUpdate}
@@ -138,7 +138,7 @@ func TestWorkerReplicasChangeWithAPartition(t *testing.T) {
 	t.Parallel()
 	ms := singleRole(t, 2, 1)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup
-	rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(1))
+	rollingUpdate(ms).Partition = new(intstr.FromInt32(1))
 	create(t, ms)
 	waitReady(t, ms)
 	old := ms.Status.CurrentRevision
@@ -248,7 +248,7 @@ func TestBrokenGroupsAboveMaxUnavailableAreUpdatedFirst(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 4, 0)
-	rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(3))
+	rollingUpdate(ms).MaxUnavailable = new(intstr.FromInt32(3))
 	create(t, ms)
 	waitReady(t, ms)
 	breakGroups(t, ms, 3)
@@ -257,7 +257,7 @@ func TestBrokenGroupsAboveMaxUnavailableAreUpdatedFirst(t *testing.T) {
 	verify := monitorGroups(t, ms, 1)
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
 		setImage(ms, 0, imageName(2))
-		rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(1))
+		rollingUpdate(ms).MaxUnavailable = new(intstr.FromInt32(1))
 	})
 	waitRolledOut(t, ms)
 	verify(1) // the broken groups were updated before the last available one

@@ -40,7 +40,7 @@ func TestGroupBelowThePartitionKeepsItsScheduler(t *testing.T) {
 	t.Parallel()
 	ms := singleRole(t, 2, 0)
 	ms.Spec.SchedulerName = corev1.DefaultSchedulerName
-	rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(1))
+	rollingUpdate(ms).Partition = new(intstr.FromInt32(1))
 	create(t, ms)
 	waitReady(t, ms)
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.SchedulerName = names.SchedulerVolcano })

@@ -48,7 +48,7 @@ func createHyperNodes(t *testing.T) {
 	}
 	specs["all"] = all
 	for name, spec := range specs {
-		h := &topologyv1alpha1.HyperNode{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: spec}
+		h := &topologyv1alpha1.HyperNode{Name: name, Spec: spec}
 		create(t, h)
 		t.Cleanup(func() {
 			if err := k8s.Delete(context.Background(), h); err != nil {
@@ -76,8 +76,8 @@ var groupPolicies = map[string]struct {
 	rack, cluster workloadv1alpha1.NetworkTopologySpec
 }{
 	"highestTierAllowed": {
-		workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: ptr.To(1)},
-		workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: ptr.To(2)},
+		workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: new(1)},
+		workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: new(2)},
 	},
 	"highestTierName": {
 		workloadv1alpha1.NetworkTopologySpec{HighestTierName: "rack"},
@@ -143,14 +143,14 @@ func TestRolePolicyPlacesEachRoleReplicaInOneHyperNode(t *testing.T) {
 			ms.Spec.Template.Roles[0].Replicas = ptr.To[int32](2)
 			ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: minRoleReplicas}
 			ms.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{
-				RolePolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: ptr.To(1)},
+				RolePolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: new(1)},
 			}
 			requestGPUs(ms, "8")
 			var others []*corev1.Pod
 			for _, node := range []string{cluster.NodeName(0), cluster.NodeName(1)} {
 				p := &corev1.Pod{
-					ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "other-" + node},
-					Spec:       corev1.PodSpec{NodeName: node, Containers: ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers},
+					Namespace: ms.Namespace, Name: "other-" + node,
+					Spec: corev1.PodSpec{NodeName: node, Containers: ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers},
 				}
 				create(t, p)
 				others = append(others, p)
@@ -204,14 +204,14 @@ func TestRecreatedGroupMovesToAnotherHyperNode(t *testing.T) {
 			second.Name = "second"
 			ms.Spec.Template.Roles = append(ms.Spec.Template.Roles, second)
 			ms.Spec.Template.NetworkTopology = &workloadv1alpha1.NetworkTopology{
-				GroupPolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: ptr.To(1)},
+				GroupPolicy: &workloadv1alpha1.NetworkTopologySpec{HighestTierAllowed: new(1)},
 			}
 			requestGPUs(ms, "4")
 			create(t, ms)
 			waitReady(t, ms)
 			before := mustPods(t, ms, nil)
 
-			node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: before[0].Spec.NodeName}}
+			node := &corev1.Node{Name: before[0].Spec.NodeName}
 			setUnschedulable(t, node, true)
 			t.Cleanup(func() { setUnschedulable(t, node, false) })
 			remove(t, &before[0])

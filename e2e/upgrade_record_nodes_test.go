@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,7 +41,7 @@ func TestRecordModelsThatLeaveNodes(t *testing.T) {
 	})
 
 	replaced := modelWithManualEngines(t, ns, "replaced", "maxSurge 1", "maxUnavailable 0")
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: mustPods(t, replaced.ms, nil)[0].Spec.NodeName}}
+	node := &corev1.Node{Name: mustPods(t, replaced.ms, nil)[0].Spec.NodeName}
 	mergePatch(t, node, `{"spec": {"taints": [{"key": "karpenter.sh/disrupted", "effect": "NoSchedule"}]}}`)
 	defer mergePatch(t, node, `{"spec": {"taints": null}}`)
 	waitPod(t, replaced.ms, "of the replacement replica", func(p *corev1.Pod) bool { return p.Status.Phase == corev1.PodRunning && !podReady(p) })

@@ -109,7 +109,7 @@ func cordonFirstPod(t *testing.T, ms *workloadv1alpha1.ModelServing) (pod *corev
 	})
 	waitReady(t, ms)
 	pod = &mustPods(t, ms, nil)[0]
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}
+	node := &corev1.Node{Name: pod.Spec.NodeName}
 	mergePatch(t, node, `{"spec": {"unschedulable": true}}`)
 	return pod, func() { mergePatch(t, node, `{"spec": {"unschedulable": false}}`) }
 }
@@ -131,7 +131,7 @@ func putToSleep(t *testing.T, ns string) {
 		Name: gateway.Name, SectionName: "http", Host: "sleeping.example.local", DrainSeconds: new(int32(0)), ScaleToZero: &workloadv1alpha1.ScaleToZero{},
 	}
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "sleeping-vllm"},
+		Namespace: ns, Name: "sleeping-vllm",
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v0.33.0", ModelPath: "Qwen/Qwen3-0.6B", ModelName: "qwen",
 			GatewayRef: &aiinfrav1alpha1.GatewayReference{Name: gateway.Name, SectionName: "http", Host: "vllm.example.local", ScaleToZero: &aiinfrav1alpha1.ScaleToZero{}},

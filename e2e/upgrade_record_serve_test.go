@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -42,12 +41,12 @@ func TestRecordModelsOfServe(t *testing.T) {
 	}
 	ns, hub := namespace(t), startHubOfServe(t)
 	class := &gatewayv1.GatewayClass{
-		ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"},
+		Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"},
 	}
 	gateway := httpGateway(ns, "llm")
 	gateway.Spec.GatewayClassName = "gangway"
 	create(t, class, gateway, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "bucket"},
+		Namespace: ns, Name: "bucket",
 		StringData: map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "key"},
 	})
 	defer remove(t, class)

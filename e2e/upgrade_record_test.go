@@ -54,7 +54,7 @@ func TestRecordObjects(t *testing.T) {
 		gang.Spec.Template.Roles[i].Replicas = ptr.To[int32](2)
 	}
 	partition := named("partition", singleRole(t, 2, 0))
-	rollingUpdate(partition).Partition = ptr.To(intstr.FromInt32(1))
+	rollingUpdate(partition).Partition = new(intstr.FromInt32(1))
 	paused := named("paused", singleRole(t, 2, 1))
 	plain := named("plain", singleRole(t, 1, 1))
 	plain.Spec.SchedulerName = corev1.DefaultSchedulerName
@@ -100,8 +100,8 @@ func TestRecordObjects(t *testing.T) {
 	})
 
 	adapter := &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "decode"},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: gang.Name, Role: "decode"},
+		Namespace: ns, Name: "decode",
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: gang.Name, Role: "decode"},
 	}
 	create(t, adapter)
 	gangwaytesting.Eventually(t, "the adapter is Ready", func(ctx context.Context) error {

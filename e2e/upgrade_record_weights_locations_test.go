@@ -37,8 +37,8 @@ func TestRecordPlacesOfWeightsAndRanks(t *testing.T) {
 	waitDownloadRuns(t, filling)
 
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "service"},
-		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: image, ModelPath: "org/service", ModelName: "qwen", Weights: &workloadv1alpha1.WeightsSpec{}},
+		Namespace: ns, Name: "service",
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: image, ModelPath: "org/service", ModelName: "qwen", Weights: &workloadv1alpha1.WeightsSpec{}},
 	}
 	create(t, v)
 	finishDownload(t, v, firstCommit)

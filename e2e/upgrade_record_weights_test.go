@@ -54,7 +54,7 @@ func TestRecordWeightsAndPlugins(t *testing.T) {
 	waitDownloadRuns(t, downloading)
 
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "included"},
+		Namespace: ns, Name: "included",
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v0.36.0", ModelPath: "Qwen/Qwen3-8B", ModelName: "qwen",
 			Weights: &workloadv1alpha1.WeightsSpec{ClaimName: "models", Include: []string{"*.safetensors", "*.json"}},

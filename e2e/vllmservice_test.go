@@ -9,7 +9,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -29,16 +28,16 @@ func vllmCondition(ctx context.Context, v *aiinfrav1alpha1.VLLMService, kind str
 func createClaim(t *testing.T, ns, name string) {
 	t.Helper()
 	claim := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name},
+		Namespace: ns, Name: name,
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes:      []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany},
-			StorageClassName: ptr.To(""),
+			StorageClassName: new(""),
 			VolumeName:       "models-" + ns,
 			Resources:        corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("10Gi")}},
 		},
 	}
 	volume := &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: "models-" + ns},
+		Name: "models-" + ns,
 		Spec: corev1.PersistentVolumeSpec{
 			AccessModes:            claim.Spec.AccessModes,
 			Capacity:               claim.Spec.Resources.Requests,
@@ -52,7 +51,7 @@ func createClaim(t *testing.T, ns, name string) {
 // httpGateway returns a Gateway with the listener http. No controller configures it.
 func httpGateway(ns, name string) *gatewayv1.Gateway {
 	return &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name},
+		Namespace: ns, Name: name,
 		Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "demo",
 			Listeners:        []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},

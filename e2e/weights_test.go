@@ -65,7 +65,7 @@ func TestDownloadLetsADeletedClaimGo(t *testing.T) {
 	create(t, ms)
 	waitDownloadRuns(t, ms)
 
-	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "models"}}
+	claim := &corev1.PersistentVolumeClaim{Namespace: ms.Namespace, Name: "models"}
 	remove(t, claim)
 	waitDeleted(t, claim)
 	waitCondition(t, ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionFalse, "ClaimNotFound")
@@ -79,7 +79,7 @@ func TestClaimOfAMissingClassSaysSo(t *testing.T) {
 	ms := modelWithWeights(t)
 	ms.Spec.Weights.ClaimName = "unbound"
 	create(t, &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "unbound"},
+		Namespace: ms.Namespace, Name: "unbound",
 		Spec: corev1.PersistentVolumeClaimSpec{
 			StorageClassName: new("missing"), AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany},
 			Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},

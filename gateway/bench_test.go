@@ -40,8 +40,8 @@ var (
 // cluster has a Gateway, 1,000 Services with two endpoints each, and a number of HTTPRoutes on these many hosts.
 func cluster(routes, hosts int) *input.Resources {
 	r := &input.Resources{
-		GatewayClasses: []*gatewayv1.GatewayClass{{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: options.ControllerName}}},
-		Gateways: []*gatewayv1.Gateway{{ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace, Name: gateway.Name}, Spec: gatewayv1.GatewaySpec{
+		GatewayClasses: []*gatewayv1.GatewayClass{{Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: options.ControllerName}}},
+		Gateways: []*gatewayv1.Gateway{{Namespace: gateway.Namespace, Name: gateway.Name, Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 		}}},
 	}
@@ -63,14 +63,14 @@ func cluster(routes, hosts int) *input.Resources {
 // route has two rules.
 func route(i, hosts int) *gatewayv1.HTTPRoute {
 	created := metav1.NewTime(time.Unix(int64(i), 0))
-	r := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace, Name: fmt.Sprint("route-", i), CreationTimestamp: created}}
+	r := &gatewayv1.HTTPRoute{Namespace: gateway.Namespace, Name: fmt.Sprint("route-", i), CreationTimestamp: created}
 	r.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway.Name)}}
 	r.Spec.Hostnames = []gatewayv1.Hostname{gatewayv1.Hostname(fmt.Sprintf("host-%d.example.com", i%hosts))}
 	for _, path := range []string{"/v1/models", "/v1"} {
 		var ref gatewayv1.HTTPBackendRef
 		ref.Name, ref.Port = gatewayv1.ObjectName(fmt.Sprint("service-", i%1000)), ptr.To[int32](80)
 		r.Spec.Rules = append(r.Spec.Rules, gatewayv1.HTTPRouteRule{
-			Matches:     []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{Value: ptr.To(fmt.Sprintf("/%d%s", i, path))}}},
+			Matches:     []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{Value: new(fmt.Sprintf("/%d%s", i, path))}}},
 			BackendRefs: []gatewayv1.HTTPBackendRef{ref},
 		})
 	}
@@ -170,7 +170,7 @@ func newPipeline(b *testing.B) *pipeline {
 func (p *pipeline) apply(b *testing.B, r *input.Resources, url string, status int) {
 	b.Helper()
 	p.stage(3)
-	snapshot := p.translator.Translate(ptr.To(*r)).Snapshots[gateway]
+	snapshot := p.translator.Translate(new(*r)).Snapshots[gateway]
 	p.stage(0)
 	var err error
 	if p.resources, err = p.resources.Update(snapshot); err != nil {

@@ -14,7 +14,6 @@ import (
 	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/store"
@@ -117,7 +116,7 @@ func (f *fleet) change(b *testing.B) {
 	b.Helper()
 	f.changes++
 	changed := route(0, fleetRoutes)
-	changed.Spec.Rules[0].Matches[0].Path.Value = ptr.To(fmt.Sprint("/changed/", f.changes))
+	changed.Spec.Rules[0].Matches[0].Path.Value = new(fmt.Sprint("/changed/", f.changes))
 	f.objects.HTTPRoutes = slices.Clone(f.objects.HTTPRoutes)
 	f.objects.HTTPRoutes[0] = changed
 	var err error

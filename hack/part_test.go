@@ -50,7 +50,7 @@ func readArguments(t *testing.T, text string) (s selection) {
 	if err != nil {
 		t.Fatalf("%s: %v", shell, err)
 	}
-	for _, argument := range strings.Fields(string(arguments)) {
+	for argument := range strings.FieldsSeq(string(arguments)) {
 		switch name, value, _ := strings.Cut(argument, "="); {
 		case name == "-run":
 			s.run = regexp.MustCompile(value)

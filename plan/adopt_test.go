@@ -5,7 +5,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/forecast"
@@ -43,7 +42,7 @@ func TestOtherObjectsAreNotAdopted(t *testing.T) {
 		"missing label": func(p *corev1.Pod) { delete(p.Labels, names.LabelGroup) },
 		"terminating":   func(p *corev1.Pod) { p.DeletionTimestamp = &p.CreationTimestamp },
 		"another controller": func(p *corev1.Pod) {
-			p.OwnerReferences = []metav1.OwnerReference{{UID: "other", Controller: ptr.To(true)}}
+			p.OwnerReferences = []metav1.OwnerReference{{UID: "other", Controller: new(true)}}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -62,7 +62,7 @@ func TestWritesForExistingGroups(t *testing.T) {
 			ms: twoRoles(),
 			change: func(f *fixture) {
 				f.Pods = nil
-				f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.DeletionTimestamp = ptr.To(metav1.NewTime(f.now)) })
+				f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.DeletionTimestamp = new(metav1.NewTime(f.now)) })
 			},
 		},
 		"nothing is written for an invalid spec": {
@@ -195,7 +195,7 @@ func TestWritesForExistingGroups(t *testing.T) {
 		"with another scheduler, existing PodGroups are deleted": {
 			ms: oneRole(1).SchedulerName("default-scheduler"),
 			change: func(f *fixture) {
-				pg := &schedulingv1beta1.PodGroup{ObjectMeta: metav1.ObjectMeta{Name: "ms-0"}}
+				pg := &schedulingv1beta1.PodGroup{Name: "ms-0"}
 				f.Gangs = append(f.Gangs, pg)
 			},
 			want: []string{"ms-0/0: Delete PodGroup ms-0 (Unwanted)"},

@@ -287,7 +287,7 @@ func TestMissingControllerRevisionRestartsNoPods(t *testing.T) {
 	t.Run("it is being deleted", func(t *testing.T) {
 		f := newReadyFixture(t, oneRole(2))
 		rev := first(f).DeepCopy()
-		rev.DeletionTimestamp = ptr.To(metav1.NewTime(f.now))
+		rev.DeletionTimestamp = new(metav1.NewTime(f.now))
 		f.Revisions = []*appsv1.ControllerRevision{rev}
 		f.expectWrites()
 	})

@@ -44,7 +44,7 @@ func newMovingFixture(t *testing.T, ms *gangwaytesting.ModelServingWrapper) movi
 
 func nodeWithGPUs(name, gpus string) *corev1.Node {
 	offers := corev1.ResourceList{corev1.ResourcePods: resource.MustParse("110"), "nvidia.com/gpu": resource.MustParse(gpus)}
-	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.NodeStatus{Allocatable: offers}}
+	return &corev1.Node{Name: name, Status: corev1.NodeStatus{Allocatable: offers}}
 }
 
 // checkCapacity does what the manager does before a plan.

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -79,7 +78,7 @@ func TestQuotaIsNotDividedAmongGroupsThatCannotRun(t *testing.T) {
 			change: func(f *fixture) {
 				f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
 					ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{
-						RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{Partition: ptr.To(intstr.FromInt32(3))},
+						RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{Partition: new(intstr.FromInt32(3))},
 					}
 				})
 				first := f.ModelServing.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Image

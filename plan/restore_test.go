@@ -27,7 +27,7 @@ func TestRemovalReachesPodsWhoseRevisionIsGone(t *testing.T) {
 		"toleration": func(s *corev1.PodSpec) { s.Tolerations = []corev1.Toleration{{Key: "spot"}} },
 		"container":  addSidecar,
 		"volume": func(s *corev1.PodSpec) {
-			s.Volumes = []corev1.Volume{{Name: "cache", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
+			s.Volumes = []corev1.Volume{{Name: "cache", EmptyDir: &corev1.EmptyDirVolumeSource{}}}
 		},
 	} {
 		for _, kind := range rolloutTypes {

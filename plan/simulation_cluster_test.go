@@ -174,7 +174,7 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support schedulers.Set) *s
 	}
 	for i := range nodeCount {
 		name := "node-" + strconv.Itoa(i)
-		sim.nodes[name] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		sim.nodes[name] = &corev1.Node{Name: name}
 	}
 	ms.UID = ""
 	sim.createObject(ms)

@@ -314,8 +314,8 @@ func (sim *simulation) createWorkload(name string, members []*corev1.Pod) {
 		return
 	}
 	w := &kueue.Workload{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Finalizers: []string{kueueFinalizer}},
-		Spec:       kueue.WorkloadSpec{QueueName: members[0].Labels[kueueQueueLabel], PodSets: sets},
+		Name: name, Finalizers: []string{kueueFinalizer},
+		Spec: kueue.WorkloadSpec{QueueName: members[0].Labels[kueueQueueLabel], PodSets: sets},
 	}
 	for _, p := range members {
 		w.OwnerReferences = append(w.OwnerReferences, podOwner(p))

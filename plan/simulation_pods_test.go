@@ -17,7 +17,7 @@ import (
 func (sim *simulation) podStep(f []string) {
 	if f[0] == "occupy" {
 		if sim.stores[pods].objects[f[1]] == nil {
-			sim.createObject(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: f[1]}})
+			sim.createObject(&corev1.Pod{Name: f[1]})
 		}
 		return
 	}

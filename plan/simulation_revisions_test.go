@@ -7,9 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -62,11 +60,11 @@ func (sim *simulation) damageRevision(how, hash string) {
 		sim.stores[revisions].remove(rev.Name)
 	case "replace":
 		sim.stores[revisions].remove(rev.Name)
-		sim.createObject(&appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Name: rev.Name}})
+		sim.createObject(&appsv1.ControllerRevision{Name: rev.Name})
 	case "disown":
 		updateObject(sim, rev, func(r *appsv1.ControllerRevision) { r.OwnerReferences = nil })
 	case "terminate":
-		updateObject(sim, rev, func(r *appsv1.ControllerRevision) { r.DeletionTimestamp = ptr.To(sim.timestamp()) })
+		updateObject(sim, rev, func(r *appsv1.ControllerRevision) { r.DeletionTimestamp = new(sim.timestamp()) })
 	default:
 		panic("no such step: revision " + how)
 	}

@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -250,10 +249,10 @@ func (sim *simulation) changeNode(verb, name string) {
 	case verb == "delete-node":
 		delete(sim.nodes, name)
 	case verb == "connect" && (n == nil || len(n.Spec.Taints) > 0):
-		sim.nodes[name] = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		sim.nodes[name] = &corev1.Node{Name: name}
 	case verb == "disconnect" && n != nil && !nodestate.IsUnreachable(n):
 		c := n.DeepCopy()
-		c.Spec.Taints = append(c.Spec.Taints, corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TimeAdded: ptr.To(sim.timestamp())})
+		c.Spec.Taints = append(c.Spec.Taints, corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TimeAdded: new(sim.timestamp())})
 		c.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: sim.timestamp()}}
 		sim.nodes[name] = c
 		for _, p := range sim.ownedPods() {

@@ -7,7 +7,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/testing/gangtest"
 )
@@ -24,7 +23,7 @@ func TestObjectsThatNoUnitHasAreDeleted(t *testing.T) {
 	addPod("ms-stray")
 	for name, graceLeft := range map[string]time.Duration{"ms-hangs": -time.Minute, "ms-terminates": time.Minute} {
 		pod := addPod(name) // Its node does not exist.
-		pod.DeletionTimestamp = ptr.To(metav1.NewTime(f.now.Add(graceLeft)))
+		pod.DeletionTimestamp = new(metav1.NewTime(f.now.Add(graceLeft)))
 	}
 	gang := gangtest.PodGroups(f.Gangs)[0].DeepCopy()
 	gang.Name = "ms-stray"

@@ -128,7 +128,7 @@ func TestMalformedStoredFieldsAreIgnored(t *testing.T) {
 			s, value := ms.Spec.RolloutStrategy, &apiextensionsv1.JSON{Raw: []byte(raw)}
 			s.RoleCoordination, s.UpdateMethod, s.ProgressDeadlineSeconds = value, "InPlace", ptr.To[int32](-5)
 			ms.Spec.Plugins = []workloadv1alpha1.PluginSpec{{Name: "demo-pod-tweaks", Config: value}}
-			ms.Spec.Template.Roles[0].MaxSurge = ptr.To(intstr.FromString(raw))
+			ms.Spec.Template.Roles[0].MaxSurge = new(intstr.FromString(raw))
 		})
 		c := meta.FindStatusCondition(f.expectWrites().Status.Conditions, workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked)
 		if c == nil || c.Reason != workloadv1alpha1.ReasonInvalidSpec {

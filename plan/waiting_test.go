@@ -22,7 +22,7 @@ func twoReplicas(groups int32) *gangwaytesting.ModelServingWrapper {
 }
 
 func (f *fixture) setRoleReplicas(n int32) {
-	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Template.Roles[0].Replicas = ptr.To(n) })
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Template.Roles[0].Replicas = new(n) })
 }
 
 func TestGroupGetsNoNewRevisionWhileOldPodsTerminate(t *testing.T) {

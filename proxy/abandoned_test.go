@@ -16,7 +16,7 @@ import (
 )
 
 func oneOpenRequest(s *ir.Snapshot) {
-	addTokenPolicy(s, tokenpolicy.Config{Terms: tokenpolicy.Terms{MaxOpenRequests: 1}}, "alice", "bob")
+	addTokenPolicy(s, tokenpolicy.Config{MaxOpenRequests: 1}, "alice", "bob")
 }
 
 // holdFirst returns a function for a server that blocks its first call until finish is closed.

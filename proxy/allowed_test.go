@@ -11,7 +11,6 @@ import (
 
 	"github.com/openai/openai-go/v3/option"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
@@ -30,7 +29,7 @@ func (h *host) limitIntern(kind, name, models string) *host {
 	if kind == "Gateway" {
 		keys = "apiKeys: {secret: staff},"
 		h.Secrets = append(h.Secrets, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "staff"}, Data: map[string][]byte{"intern": []byte("sk-intern"), "alice": []byte("sk-alice")},
+			Namespace: "ai", Name: "staff", Data: map[string][]byte{"intern": []byte("sk-intern"), "alice": []byte("sk-alice")},
 		})
 	}
 	h.Policies = append(h.Policies, parse[gangwayv1alpha1.TokenPolicy](h.t, fmt.Sprintf(

@@ -12,7 +12,6 @@ import (
 
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
@@ -30,7 +29,7 @@ func newSaltedHost(t *testing.T) *host {
 	h := newHost(t)
 	h.CacheKey = bytes.Repeat([]byte("k"), 32)
 	h.Secrets = []*corev1.Secret{{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "teams"}, Data: map[string][]byte{"red": []byte("sk-red"), "blue": []byte("sk-blue")},
+		Namespace: "ai", Name: "teams", Data: map[string][]byte{"red": []byte("sk-red"), "blue": []byte("sk-blue")},
 	}}
 	return h
 }
@@ -83,7 +82,7 @@ func TestARoutesPolicyCannotWeakenTheGatewaysIsolation(t *testing.T) {
 	for _, ofRoute := range []string{"cacheIsolation: None", "cacheIsolation: Client, apiKeys: {secret: common}"} {
 		h := newSaltedHost(t).model("a", "models: [big]").tokenPolicyOn(onGateway, teamKeys+", cacheIsolation: Client").tokenPolicyOn("HTTPRoute, name: a", ofRoute)
 		h.Secrets = append(h.Secrets, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "common"}, Data: map[string][]byte{"everyone": []byte("sk-red\nsk-blue")},
+			Namespace: "ai", Name: "common", Data: map[string][]byte{"everyone": []byte("sk-red\nsk-blue")},
 		})
 		if b := newBed(t, h.snapshot()); b.saltOf(t, bigChat, "sk-red") == b.saltOf(t, bigChat, "sk-blue") {
 			t.Errorf("with %s on the route, two clients have the same salt", ofRoute)

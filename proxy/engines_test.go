@@ -298,7 +298,7 @@ func TestAFullEngineKeepsItsConversations(t *testing.T) {
 			h, _ := b.expectChat(t, http.StatusOK, streamedChat)
 			session := "X-Session: " + h.Get("X-Session")
 			b.sickness.Store(&full)
-			for _, path := range strings.Fields("chat/completions responses messages completions responses") {
+			for path := range strings.FieldsSeq("chat/completions responses messages completions responses") {
 				r := expectStatus(t, b.begin(t, "80", strings.Replace(chatText(streamedChat, session), "chat/completions", path, 1)), http.StatusOK)
 				if got, _ := io.ReadAll(r.Body); string(got) != answered || r.Header["X-Session"] != nil {
 					t.Errorf("%s: got %v %q", path, r.Header, got)

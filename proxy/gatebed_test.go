@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
@@ -89,7 +88,7 @@ func (h *host) snapshotWith(serve func(name string, w http.ResponseWriter, r *ht
 
 // requireKey guards the HTTPRoute of a model with the key sk-alice.
 func (h *host) requireKey(model string) *host {
-	h.Secrets = append(h.Secrets, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "keys"}, Data: map[string][]byte{"alice": []byte(aliceKey)}})
+	h.Secrets = append(h.Secrets, &corev1.Secret{Namespace: "ai", Name: "keys", Data: map[string][]byte{"alice": []byte(aliceKey)}})
 	h.Policies = append(h.Policies, parse[gangwayv1alpha1.TokenPolicy](h.t, fmt.Sprintf(
 		`{metadata: {namespace: ai, name: keys}, spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: %s}], apiKeys: {secret: keys}}}`, model)))
 	return h

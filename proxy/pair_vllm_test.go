@@ -153,7 +153,7 @@ func TestRequestsThatGoToDecodeAlone(t *testing.T) {
 		"chat/completions " + pairedChatWith(`"tool_choice":"required"`), "messages " + pairedChatWith(`"tool_choice":{"type":"any"}`),
 		"chat/completions " + pairedChatWith(`"tool_choice":{"function":{"name":"f"}}`),
 	}
-	for _, member := range strings.Fields(`"n":2 "n":"2" "best_of":2 "use_beam_search":true "echo":true "prompt_logprobs":0 "prompt_embeds":"x" "truncate_prompt_tokens":-1`) {
+	for member := range strings.FieldsSeq(`"n":2 "n":"2" "best_of":2 "use_beam_search":true "echo":true "prompt_logprobs":0 "prompt_embeds":"x" "truncate_prompt_tokens":-1`) {
 		alone = append(alone, "completions {"+prompt+","+member+"}")
 	}
 	for _, request := range alone {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/openai/openai-go/v3/option"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -33,7 +32,7 @@ func (h *host) tokenPolicy(kind, target, fields string, clients ...string) *host
 	}
 	if len(keys) > 0 {
 		fields = "apiKeys: {secret: " + name + "}, " + fields
-		h.Secrets = append(h.Secrets, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name}, Data: keys})
+		h.Secrets = append(h.Secrets, &corev1.Secret{Namespace: "ai", Name: name, Data: keys})
 	}
 	h.Policies = append(h.Policies, parse[gangwayv1alpha1.TokenPolicy](h.t, fmt.Sprintf(
 		`{metadata: {namespace: ai, name: %s}, spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: %s, name: %s}], %s}}`, name, kind, target, fields)))

@@ -215,7 +215,7 @@ func TestMaxOpenRequests(t *testing.T) {
 		s.Backends[0].Model = true
 		b := newBed(t, addTokenPolicy(s, tokenpolicy.Config{
 			OnLimit: onLimit, QueueLength: 1, QueueSeconds: 600,
-			Terms: tokenpolicy.Terms{MaxOpenRequests: 1}, Clients: map[string]tokenpolicy.Terms{"bob": {MaxOpenRequests: 2}},
+			MaxOpenRequests: 1, Clients: map[string]tokenpolicy.Terms{"bob": {MaxOpenRequests: 2}},
 		}, "alice", "bob"))
 		b.occupy(t, asBob)
 		b.occupy(t, asBob)

@@ -92,7 +92,7 @@ func newRankedModel(t *testing.T, l layout, replicas int, changes ...func(*ir.Sn
 		}
 		for n := range ports {
 			count := ranksOfAReplica / ports
-			p := &rankedPort{model: b, replica: replica, PortRanks: balancing.PortRanks{Engine: l.engine, Count: count, First: n * count, Replica: name}}
+			p := &rankedPort{model: b, replica: replica, Engine: l.engine, Count: count, First: n * count, Replica: name}
 			p.Server = httptest.NewServer(p)
 			t.Cleanup(p.Close)
 			replica.ports, servers = append(replica.ports, p), append(servers, endpoint(t, p.Listener.Addr()))

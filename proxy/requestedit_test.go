@@ -190,7 +190,7 @@ func TestACapLeavesOtherApplicationsAlone(t *testing.T) {
 }
 
 func withCap(tokens int32) tokenpolicy.Config {
-	return tokenpolicy.Config{Terms: tokenpolicy.Terms{MaxOutputTokens: tokens}}
+	return tokenpolicy.Config{MaxOutputTokens: tokens}
 }
 
 func TestTokensAreReservedForTheEditedLimit(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
@@ -98,9 +99,7 @@ func newSickPair(t *testing.T, first, second http.HandlerFunc, changes ...func(*
 
 func TestOnlyResponsesRequestsWithoutSideEffectsAreRetried(t *testing.T) {
 	failures := map[string]http.HandlerFunc{"a dead engine": streaming(eventOf(deadEngine)), "a full queue": answerWith(503, fullQueue)}
-	for name, fail := range responseFailures {
-		failures[name] = fail
-	}
+	maps.Copy(failures, responseFailures)
 	const conversation = `{"input":"hi","stream":true,"conversation":"c"}`
 	for _, body := range []string{agentRequest, backgroundRequest, conversation, mcpRequest} {
 		for name, fail := range failures {

@@ -62,7 +62,7 @@ func endlessModel(t *testing.T, changes ...func(*balancing.Settings)) *ir.Snapsh
 }
 
 func withLimitsOf(scope string, s *ir.Snapshot) *ir.Snapshot {
-	limits := tokenpolicy.Config{Scope: scope, TokensPerHour: 1e12, RequestsPerMinute: 1e6, Terms: tokenpolicy.Terms{MaxOpenRequests: 100}}
+	limits := tokenpolicy.Config{Scope: scope, TokensPerHour: 1e12, RequestsPerMinute: 1e6, MaxOpenRequests: 100}
 	return addTokenPolicy(s, limits, "alice")
 }
 

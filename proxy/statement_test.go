@@ -11,7 +11,6 @@ import (
 
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -23,7 +22,7 @@ const getStatement = "GET /v1/gangway/usage"
 
 // withTerms adds a TokenPolicy for the Gateway llm, or for the route of a model. Each key is CLIENT=KEY.
 func (h *host) withTerms(target, fields string, keys ...string) *host {
-	kind, secret := "HTTPRoute", &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: target}, Data: map[string][]byte{}}
+	kind, secret := "HTTPRoute", &corev1.Secret{Namespace: "ai", Name: target, Data: map[string][]byte{}}
 	if target == "llm" {
 		kind = "Gateway"
 	}

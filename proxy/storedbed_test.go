@@ -253,7 +253,7 @@ func useAllOperations(creator, user *responsesClient) {
 		}
 		var second string
 		stream := user.NewStreaming(ctx, user.params("two", first))
-		for events := 0; events < 3; events++ {
+		for events := range 3 {
 			hasEvent := stream.Next()
 			if !hasEvent {
 				t.Fatalf("the stream after %s has %d events: %v", first, events, stream.Err())

@@ -4,8 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 )
 
@@ -13,8 +11,8 @@ func TestAIServiceWithAMisspeltProviderIsAcceptedWithAWarning(t *testing.T) {
 	c := sharedCluster(t)
 	user, warnings := c.recordingClient(t, "")
 	service := &gangwayv1alpha1.AIService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace(t, nil), Name: "claude"},
-		Spec:       gangwayv1alpha1.AIServiceSpec{Provider: "Anthropic", Model: "claude-haiku-4-5", Endpoint: "https://provider.example"},
+		Namespace: c.Namespace(t, nil), Name: "claude",
+		Spec: gangwayv1alpha1.AIServiceSpec{Provider: "Anthropic", Model: "claude-haiku-4-5", Endpoint: "https://provider.example"},
 	}
 	if err := user.Create(t.Context(), service); err != nil {
 		t.Fatal(err)

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -140,12 +139,12 @@ func TestWarningsAboutKeysTellNothingOfOtherNamespaces(t *testing.T) {
 	for _, o := range []client.Object{
 		manifestOf(t, platform, gatewayWith("llm", "gangway")), model("secret-project"),
 		&rbacv1.Role{
-			ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "models"},
-			Rules:      []rbacv1.PolicyRule{{APIGroups: []string{"aiinfra.example.com"}, Resources: []string{"vllmservices"}, Verbs: []string{"create"}}},
+			Namespace: team, Name: "models",
+			Rules: []rbacv1.PolicyRule{{APIGroups: []string{"aiinfra.example.com"}, Resources: []string{"vllmservices"}, Verbs: []string{"create"}}},
 		},
 		&rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "models"},
-			RoleRef:    rbacv1.RoleRef{Kind: "Role", Name: "models"}, Subjects: []rbacv1.Subject{{Kind: "User", Name: "member"}},
+			Namespace: team, Name: "models",
+			RoleRef: rbacv1.RoleRef{Kind: "Role", Name: "models"}, Subjects: []rbacv1.Subject{{Kind: "User", Name: "member"}},
 		},
 	} {
 		if err := c.Client.Create(t.Context(), o); err != nil {

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	resourcev1 "k8s.io/api/resource/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -19,7 +18,7 @@ type deviceClasses struct {
 func (d *deviceClasses) List(ctx context.Context, list client.ObjectList, _ ...client.ListOption) error {
 	if classes, ok := list.(*resourcev1.DeviceClassList); ok {
 		classes.Items = []resourcev1.DeviceClass{{
-			ObjectMeta: metav1.ObjectMeta{Name: "gpus"}, Spec: resourcev1.DeviceClassSpec{ExtendedResourceName: new("example.com/gpu")},
+			Name: "gpus", Spec: resourcev1.DeviceClassSpec{ExtendedResourceName: new("example.com/gpu")},
 		}}
 	}
 	return errors.Join(ctx.Err(), d.err)

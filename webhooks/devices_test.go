@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -29,7 +28,7 @@ func (c *testCluster) expectDeviceWarning(t *testing.T, namespace, scheduler str
 	ms.Spec.SchedulerName, pod.ResourceClaims = scheduler, claims
 	pod.Containers[0].Command, pod.Containers[0].Resources = []string{"vllm", "serve", "model", flag}, resources
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "model"},
+		Namespace: namespace, Name: "model",
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v0.36.0", ModelPath: "org/model", ModelName: "model", ExtraArgs: []string{flag},
 			SchedulerName: scheduler, ResourceClaims: claims, Resources: resources,
@@ -53,8 +52,8 @@ func TestClaimedGPUsAreReadFromTheCluster(t *testing.T) {
 	ns, twoGPUs := c.Namespace(t, nil), nvidia.ClaimSpec(dra.ClassGPU, 2)
 	resources := corev1.ResourceRequirements{Claims: []corev1.ResourceClaim{{Name: "gpu"}}}
 	for source, claim := range map[client.Object]corev1.PodResourceClaim{
-		nvidia.Template(ns, "gpus", twoGPUs): {Name: "gpu", ResourceClaimTemplateName: new("gpus")},
-		&resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "gpus"}, Spec: twoGPUs}: {Name: "gpu", ResourceClaimName: new("gpus")},
+		nvidia.Template(ns, "gpus", twoGPUs):                                  {Name: "gpu", ResourceClaimTemplateName: new("gpus")},
+		&resourcev1.ResourceClaim{Namespace: ns, Name: "gpus", Spec: twoGPUs}: {Name: "gpu", ResourceClaimName: new("gpus")},
 	} {
 		claims := []corev1.PodResourceClaim{claim}
 		c.expectDeviceWarning(t, ns, corev1.DefaultSchedulerName, claims, resources, "")
@@ -81,9 +80,9 @@ func TestVolcanoWarnsAboutAnExtendedResourceOfDRA(t *testing.T) {
 		return corev1.ResourceRequirements{Limits: corev1.ResourceList{name: resource.MustParse("4")}}
 	}
 	class := func(name, resource string) client.Object {
-		return &resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: resourcev1.DeviceClassSpec{ExtendedResourceName: &resource}}
+		return &resourcev1.DeviceClass{Name: name, Spec: resourcev1.DeviceClassSpec{ExtendedResourceName: &resource}}
 	}
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "device-plugin"}, Status: corev1.NodeStatus{Capacity: four("amd.com/gpu").Limits}}
+	node := &corev1.Node{Name: "device-plugin", Status: corev1.NodeStatus{Capacity: four("amd.com/gpu").Limits}}
 	for _, obj := range []client.Object{class(dra.ClassGPU, "nvidia.com/gpu"), class("gpu.amd.com", "amd.com/gpu"), node} {
 		if err := c.Client.Create(t.Context(), obj); err != nil {
 			t.Fatal(err)

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	admissionv1 "k8s.io/api/admission/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -54,7 +53,7 @@ func runModel(t *testing.T, groups, replicas int, strategy string) *runningModel
 	m.must(err)
 	m.must(m.cluster.Client.Create(t.Context(), rev))
 	m.hash = names.RevisionHash("m", rev.Name)
-	m.node = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: namespace}}
+	m.node = &corev1.Node{Name: namespace}
 	m.must(m.cluster.Client.Create(t.Context(), m.node))
 	for g := range groups {
 		for i := range 2 * replicas {
@@ -78,7 +77,7 @@ func (m *runningModel) status() *workloadv1alpha1.ModelServingStatus {
 }
 
 func (m *runningModel) pod(name string) *corev1.Pod {
-	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: m.ms.Namespace, Name: name}}
+	return &corev1.Pod{Namespace: m.ms.Namespace, Name: name}
 }
 
 func (m *runningModel) remove(name string) {
@@ -124,9 +123,8 @@ func (m *runningModel) otherReplica() func(pod string) (code int32) {
 }
 
 func (m *runningModel) ask(h admission.Handler, pod string) (code int32) {
-	return h.Handle(m.t.Context(), admission.Request{AdmissionRequest: admissionv1.AdmissionRequest{
-		Namespace: m.ms.Namespace, Name: pod, Object: runtime.RawExtension{Raw: []byte("{}")},
-	}}).Result.Code
+	return h.Handle(m.t.Context(), admission.Request{
+		Namespace: m.ms.Namespace, Name: pod, Object: runtime.RawExtension{Raw: []byte("{}")}}).Result.Code
 }
 
 func TestEvictionsLeaveMinAvailable(t *testing.T) {

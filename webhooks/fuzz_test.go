@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -31,15 +30,13 @@ func FuzzScalePath(f *testing.F) {
 
 func FuzzPodPath(f *testing.F) {
 	fuzzPath(f, PathPod, &corev1.Pod{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "sample-0-prefill-0-0", Labels: map[string]string{
-				names.LabelModelServing: "sample", names.LabelGroup: "sample-0", names.LabelRole: "prefill",
-			},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing", Name: "sample", UID: "u", Controller: ptr.To(true),
-			}},
+		APIVersion: "v1", Kind: "Pod",
+		Name: "sample-0-prefill-0-0", Labels: map[string]string{
+			names.LabelModelServing: "sample", names.LabelGroup: "sample-0", names.LabelRole: "prefill",
 		},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing", Name: "sample", UID: "u", Controller: new(true),
+		}},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "a"}}},
 	})
 }

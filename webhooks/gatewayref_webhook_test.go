@@ -39,7 +39,7 @@ func qwen() *aiinfrav1alpha1.VLLMService {
 // without a hostname, and tcp.
 func createGateway(t *testing.T, cluster *testCluster, ns string, allowed *gatewayv1.AllowedRoutes) *gatewayv1.Gateway {
 	t.Helper()
-	g := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: "llm", Namespace: ns}}
+	g := &gatewayv1.Gateway{Name: "llm", Namespace: ns}
 	g.Spec.GatewayClassName = "test"
 	host := ptr.To(gatewayv1.Hostname("*.example.com"))
 	g.Spec.Listeners = []gatewayv1.Listener{
@@ -136,7 +136,7 @@ func TestGatewayRefIsValidatedWhileCacheIsStale(t *testing.T) {
 		err := c.Create(t.Context(), ms.DeepCopy())
 		expectInvalid(t, err, "spec.gatewayRef.sectionName")
 
-		labelled := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ns}}
+		labelled := &corev1.Namespace{Name: ns}
 		patch := client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"labels":{"models":"yes"}}}`))
 		if err := c.Patch(t.Context(), labelled, patch); err != nil {
 			t.Fatal(err)
@@ -165,7 +165,7 @@ func TestObjectOfDeletedGatewayCanBeUpdated(t *testing.T) {
 		t.Fatal(err)
 	}
 	gangwaytesting.Eventually(t, "the cache has the deletion", func(context.Context) error {
-		ms.Spec.Template.RestartGracePeriodSeconds = ptr.To(ptr.Deref(ms.Spec.Template.RestartGracePeriodSeconds, 0) + 1)
+		ms.Spec.Template.RestartGracePeriodSeconds = new(ptr.Deref(ms.Spec.Template.RestartGracePeriodSeconds, 0) + 1)
 		if err := c.Update(t.Context(), ms); err != nil {
 			return err
 		}
@@ -388,7 +388,7 @@ func TestTheHTTPRouteOfAUserMakesAFallbackKnown(t *testing.T) {
 		{"other-listener", ns, "llm.example.com", "open", false},
 		{"other-namespace", stranger, "llm.example.com", "http", false},
 	} {
-		r := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: tc.namespace, Name: tc.name}}
+		r := &gatewayv1.HTTPRoute{Namespace: tc.namespace, Name: tc.name}
 		r.Spec.ParentRefs = []gatewayv1.ParentReference{{Namespace: new(gatewayv1.Namespace(ns)), Name: "llm", SectionName: &tc.section}}
 		r.Spec.Hostnames = []gatewayv1.Hostname{tc.host}
 		r.Spec.Rules = []gatewayv1.HTTPRouteRule{{Matches: []gatewayv1.HTTPRouteMatch{{Headers: []gatewayv1.HTTPHeaderMatch{{Name: "X-Gateway-Model-Name", Value: tc.name}}}}}}

@@ -90,8 +90,8 @@ func TestAdmissionWithKueue(t *testing.T) {
 	expectInvalid(t, addLabel(onVolcano, "team"), "spec.schedulerName")
 
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "qwen"},
-		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v0.11.0", ModelPath: "Qwen/Qwen3-0.6B", ModelName: "qwen"},
+		Namespace: ns, Name: "qwen",
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v0.11.0", ModelPath: "Qwen/Qwen3-0.6B", ModelName: "qwen"},
 	}
 	unlabeled := inKueue(ns, "")
 	unlabeled.Name, unlabeled.Labels = "unlabeled", nil
@@ -111,7 +111,7 @@ func TestAdmissionWithKueue(t *testing.T) {
 	stopped := httptest.NewTLSServer(nil)
 	stopped.Close()
 	create(&admissionregistrationv1.MutatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: "kueue"},
+		Name: "kueue",
 		Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name: "mpod.kb.io", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionregistrationv1.SideEffectClassNone),
 			ClientConfig: admissionregistrationv1.WebhookClientConfig{URL: &stopped.URL},
@@ -119,7 +119,7 @@ func TestAdmissionWithKueue(t *testing.T) {
 			ObjectSelector: &metav1.LabelSelector{MatchLabels: map[string]string{kueue.LabelQueue: "team"}},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create},
-				Rule:       admissionregistrationv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 			}},
 		}},
 	})

@@ -178,7 +178,7 @@ func explain(err error, result *validating.PodTemplateResult) {
 // It ignores causes that do not refer to the template, because an admission policy may reject a PodTemplate with the
 // same status code.
 func (d *podDryRun) createTemplate(ctx context.Context, namespace string, t *podTemplate) (causes []metav1.StatusCause, dropped []string) {
-	template := &corev1.PodTemplate{ObjectMeta: metav1.ObjectMeta{Name: "dry-run", Namespace: namespace}, Template: t.spec()}
+	template := &corev1.PodTemplate{Name: "dry-run", Namespace: namespace, Template: t.spec()}
 	stored, err := d.core.PodTemplates(namespace).Create(ctx, template, dryRunOptions)
 	if err == nil {
 		dropped, err = droppedFields(&template.Template.Spec, &stored.Template.Spec)

@@ -107,19 +107,19 @@ func podWebhook(t *testing.T, cluster *testCluster, ns string, effects admission
 	}))
 	t.Cleanup(server.Close)
 	hook := &admissionregistrationv1.MutatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: ns},
+		Name: ns,
 		Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name:                    "pods.example.com",
 			AdmissionReviewVersions: []string{"v1"},
 			ClientConfig: admissionregistrationv1.WebhookClientConfig{
-				URL:      ptr.To(server.URL),
+				URL:      new(server.URL),
 				CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
 			},
 			SideEffects:       &effects,
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: ns}},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create},
-				Rule:       admissionregistrationv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 			}},
 		}},
 	}
@@ -199,7 +199,7 @@ func TestLimitRangeThatMakesPodInvalidIsWarning(t *testing.T) {
 	cluster := sharedCluster(t)
 	ns := cluster.Namespace(t, nil)
 	limits := &corev1.LimitRange{
-		ObjectMeta: metav1.ObjectMeta{Name: "limits", Namespace: ns},
+		Name: "limits", Namespace: ns,
 		Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{
 			Type: corev1.LimitTypeContainer, Default: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1")},
 		}}},
@@ -250,7 +250,7 @@ func TestMissingPriorityClassIsWarning(t *testing.T) {
 func TestExceededQuotaIsWarning(t *testing.T) {
 	cluster := sharedCluster(t)
 	ns := cluster.Namespace(t, nil)
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: "pods", Namespace: ns}}
+	quota := &corev1.ResourceQuota{Name: "pods", Namespace: ns}
 	quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}
 	if err := cluster.Client.Create(t.Context(), quota); err != nil {
 		t.Fatal(err)
@@ -295,11 +295,11 @@ func TestExceededQuotaIsWarning(t *testing.T) {
 func allow(t *testing.T, cluster *testCluster, ns, user string, rules ...rbacv1.PolicyRule) {
 	t.Helper()
 	for _, obj := range []client.Object{
-		&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Name: user, Namespace: ns}, Rules: rules},
+		&rbacv1.Role{Name: user, Namespace: ns, Rules: rules},
 		&rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: user, Namespace: ns},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: user},
-			Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: user}},
+			Name: user, Namespace: ns,
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: user},
+			Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: user}},
 		},
 	} {
 		if err := cluster.Client.Create(t.Context(), obj); err != nil {
@@ -317,7 +317,7 @@ func TestTerminatingNamespace(t *testing.T) {
 	if err := cluster.Client.Create(t.Context(), ms); err != nil {
 		t.Fatal(err)
 	}
-	if err := cluster.Client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ns}}); err != nil {
+	if err := cluster.Client.Delete(t.Context(), &corev1.Namespace{Name: ns}); err != nil {
 		t.Fatal(err)
 	}
 	gangwaytesting.Eventually(t, "the namespace terminates", func(ctx context.Context) error {

@@ -6,7 +6,6 @@ import (
 	"reflect"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -89,9 +88,7 @@ func vllmServiceTemplates(v *aiinfrav1alpha1.VLLMService) []podTemplate {
 		spec: func() corev1.PodTemplateSpec { return template },
 		pod: func() *corev1.Pod {
 			return withValidNames(&corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{
-					Namespace: v.Namespace, Name: v.Name, Labels: maps.Clone(template.Labels), Annotations: template.Annotations,
-				},
+				Namespace: v.Namespace, Name: v.Name, Labels: maps.Clone(template.Labels), Annotations: template.Annotations,
 				Spec: *firstpod.OfVLLMService(v),
 			})
 		},

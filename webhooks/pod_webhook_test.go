@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
@@ -23,24 +22,22 @@ import (
 // groupPod returns a Pod of the first group of a ModelServing, without scheduler and gang annotations.
 func groupPod(ms *workloadv1alpha1.ModelServing, name string) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name, Namespace: ms.Namespace,
-			Labels: map[string]string{
-				names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, 0), names.LabelRole: "prefill",
-			},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: workloadv1alpha1.ModelServingKind,
-				Name: ms.Name, UID: ms.UID, Controller: ptr.To(true),
-			}},
+		Name: name, Namespace: ms.Namespace,
+		Labels: map[string]string{
+			names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, 0), names.LabelRole: "prefill",
 		},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: workloadv1alpha1.ModelServingKind,
+			Name: ms.Name, UID: ms.UID, Controller: new(true),
+		}},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "a"}}},
 	}
 }
 
 func plainPod(ns, name string) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: ns},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "a"}}},
+		Name: name, Namespace: ns,
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "a"}}},
 	}
 }
 
@@ -185,7 +182,7 @@ func TestStoppedWebhooks(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	system := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "gangway-system"}}
+	system := &corev1.Namespace{Name: "gangway-system"}
 	if err := cluster.Client.Create(t.Context(), system); client.IgnoreAlreadyExists(err) != nil {
 		t.Fatal(err)
 	}
@@ -221,7 +218,7 @@ func TestStoppedWebhooks(t *testing.T) {
 	})
 	t.Run("a namespace and a ServiceAccount are created", func(t *testing.T) {
 		created := cluster.Namespace(t, nil)
-		account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "default", Namespace: created}}
+		account := &corev1.ServiceAccount{Name: "default", Namespace: created}
 		if err := cluster.Client.Create(t.Context(), account); client.IgnoreAlreadyExists(err) != nil {
 			t.Error(err)
 		}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -18,7 +17,7 @@ import (
 func TestManifestKeepsTheReplicasOfAnAutoscaler(t *testing.T) {
 	c := sharedCluster(t)
 	adapter := &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: "decode"}, Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "model", Role: "decode"},
+		Name: "decode", Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "model", Role: "decode"},
 	}
 	for kind, target := range map[string]client.Object{"ModelServing": valid("model"), "VLLMService": qwen(), "RoleScalingAdapter": adapter} {
 		t.Run(kind, func(t *testing.T) {
@@ -49,7 +48,7 @@ func TestManifestKeepsTheReplicasOfAnAutoscaler(t *testing.T) {
 				}
 			}
 			apply(int64(2), 2)
-			a := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Namespace: target.GetNamespace(), Name: "a"}, Spec: gangwayv1alpha1.ModelAutoscalerSpec{
+			a := &gangwayv1alpha1.ModelAutoscaler{Namespace: target.GetNamespace(), Name: "a", Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 				ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: gvk.GroupVersion().String(), Kind: kind, Name: target.GetName()}, MaxReplicas: 8, TargetRequests: 1,
 			}}
 			must(user.Create(t.Context(), a))

@@ -12,7 +12,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -43,13 +42,13 @@ func TestAdminAPIOfAllReplicas(t *testing.T) {
 	gangwaytesting.Eventually(t, "the Lease of the leader", func(ctx context.Context) error {
 		return server.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "other"}, &coordinationv1.Lease{})
 	})
-	ca, account := &corev1.Secret{}, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "viewer"}}
+	ca, account := &corev1.Secret{}, &corev1.ServiceAccount{Namespace: namespace, Name: "viewer"}
 	noError(t, server.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: identity.SecretName}, ca))
 	for _, o := range []client.Object{
 		account,
-		&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Rules: []rbacv1.PolicyRule{{NonResourceURLs: []string{"/v1/summary"}, Verbs: []string{"get"}}}},
+		&rbacv1.ClusterRole{Name: namespace, Rules: []rbacv1.PolicyRule{{NonResourceURLs: []string{"/v1/summary"}, Verbs: []string{"get"}}}},
 		&rbacv1.ClusterRoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: namespace}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: namespace},
+			Name: namespace, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: namespace},
 			Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: account.Name}},
 		},
 	} {
@@ -71,7 +70,7 @@ func TestAdminAPIOfAllReplicas(t *testing.T) {
 		"a token for another service": {token("vault"), "/v1/summary", http.StatusUnauthorized},
 		"no permission":               {token(), "/v1/snapshot", http.StatusForbidden},
 	} {
-		c, err := rest.HTTPClientFor(&rest.Config{BearerToken: test.token, TLSClientConfig: rest.TLSClientConfig{CAData: ca.Data[corev1.TLSCertKey]}})
+		c, err := rest.HTTPClientFor(&rest.Config{BearerToken: test.token, CAData: ca.Data[corev1.TLSCertKey]})
 		noError(t, err)
 		for _, address := range addresses {
 			gangwaytesting.Eventually(t, what, func(context.Context) error {

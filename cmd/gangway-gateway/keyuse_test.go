@@ -61,11 +61,9 @@ func (g *guardedGateway) startProxyPod(controlPlane string, flags ...string) (da
 	g.dataPlanes++
 	address := fmt.Sprintf("127.0.98.%d", g.dataPlanes)
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: g.namespace, Name: fmt.Sprint("pod-", g.dataPlanes),
-			Labels: map[string]string{names.LabelGateway: "llm", names.LabelManagedBy: names.ManagedByGangway},
-		},
-		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
+		Namespace: g.namespace, Name: fmt.Sprint("pod-", g.dataPlanes),
+		Labels: map[string]string{names.LabelGateway: "llm", names.LabelManagedBy: names.ManagedByGangway},
+		Spec:   corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
 	}
 	noError(g.t, server.Client.Create(g.t.Context(), pod))
 	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, PodIP: address}
@@ -81,9 +79,9 @@ func (g *guardedGateway) keyLister(admin string) func(flag, pattern string) func
 	for _, o := range []client.Object{
 		&corev1.ServiceAccount{ObjectMeta: viewer},
 		// This control plane does not provision proxy Pods, so it does not create their ServiceAccount.
-		&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: names.DataPlane("llm", g.namespace), Labels: map[string]string{
+		&corev1.ServiceAccount{Namespace: g.namespace, Name: names.DataPlane("llm", g.namespace), Labels: map[string]string{
 			names.LabelGateway: "llm", names.LabelGatewayClass: g.namespace, names.LabelManagedBy: names.ManagedByGangway,
-		}}},
+		}},
 		&rbacv1.ClusterRole{ObjectMeta: role, Rules: []rbacv1.PolicyRule{{NonResourceURLs: []string{"/v1/policies"}, Verbs: []string{"get"}}}},
 		&rbacv1.ClusterRoleBinding{
 			ObjectMeta: role, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},

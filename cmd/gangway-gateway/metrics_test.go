@@ -10,7 +10,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -57,15 +56,15 @@ func TestSecureMetricsNeedPermission(t *testing.T) {
 		}
 	}
 	token := func(name string) string {
-		account, request := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}, &authenticationv1.TokenRequest{}
+		account, request := &corev1.ServiceAccount{Namespace: namespace, Name: name}, &authenticationv1.TokenRequest{}
 		must(server.Client.Create(t.Context(), account))
 		must(server.Client.SubResource("token").Create(t.Context(), account, request))
 		return request.Status.Token
 	}
 	must(server.Client.Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "system:monitoring"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: "prometheus"}},
+		Name:     namespace,
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: "system:monitoring"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: "prometheus"}},
 	}))
 	gangwaytesting.Eventually(t, "ready", p.ready)
 	ca := &corev1.Secret{}
@@ -73,9 +72,8 @@ func TestSecureMetricsNeedPermission(t *testing.T) {
 
 	for token, want := range map[string]int{"": http.StatusUnauthorized, token("other"): http.StatusForbidden, token("prometheus"): http.StatusOK} {
 		// These are the settings of the ServiceMonitor.
-		c, err := rest.HTTPClientFor(&rest.Config{BearerToken: token, TLSClientConfig: rest.TLSClientConfig{
-			ServerName: "gangway-gateway." + namespace + ".svc", CAData: ca.Data[corev1.TLSCertKey],
-		}})
+		c, err := rest.HTTPClientFor(&rest.Config{BearerToken: token,
+			ServerName: "gangway-gateway." + namespace + ".svc", CAData: ca.Data[corev1.TLSCertKey]})
 		must(err)
 		gangwaytesting.Eventually(t, "the status of /metrics", func(context.Context) error {
 			response, err := c.Get("https://" + p.metrics + "/metrics")

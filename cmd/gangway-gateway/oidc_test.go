@@ -7,7 +7,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -25,7 +24,7 @@ func TestOnlyTheAudienceClaimOfAnIssuerCounts(t *testing.T) {
 	var cluster struct{ Issuer string }
 	noError(t, json.Unmarshal(document, &cluster))
 	tokenOf := func(name, audience string) string {
-		account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: name}}
+		account := &corev1.ServiceAccount{Namespace: g.namespace, Name: name}
 		noError(t, server.Client.Create(t.Context(), account))
 		request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{Audiences: []string{audience}}}
 		noError(t, server.Client.SubResource("token").Create(t.Context(), account, request))

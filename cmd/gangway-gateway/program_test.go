@@ -115,8 +115,8 @@ func TestDataPlaneIsServedUntilTheEnd(t *testing.T) {
 	namespace := server.Namespace(t, nil)
 	p := start(t, server.Environment.KubeConfig, namespace, "dataPlane: {image: gangway:test}")
 	for _, o := range []client.Object{
-		&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"}},
-		&gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "llm"}, Spec: gatewayv1.GatewaySpec{
+		&gatewayv1.GatewayClass{Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"}},
+		&gatewayv1.Gateway{Namespace: namespace, Name: "llm", Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 		}},
 	} {
@@ -173,8 +173,8 @@ func TestDataPlaneIsServedUntilTheEnd(t *testing.T) {
 func TestLateComponentIsNamed(t *testing.T) {
 	namespace := server.Namespace(t, nil)
 	// The other replica does not create the CA.
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: coordinationv1.LeaseSpec{
-		HolderIdentity: ptr.To("other"), LeaseDurationSeconds: ptr.To[int32](600), RenewTime: &metav1.MicroTime{Time: time.Now()},
+	lease := &coordinationv1.Lease{Namespace: namespace, Name: name, Spec: coordinationv1.LeaseSpec{
+		HolderIdentity: new("other"), LeaseDurationSeconds: ptr.To[int32](600), RenewTime: &metav1.MicroTime{Time: time.Now()},
 	}}
 	if err := server.Client.Create(t.Context(), lease); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
@@ -173,7 +172,7 @@ func newGuardedGateway(t *testing.T) *guardedGateway {
 
 func (g *guardedGateway) setKey(key string) {
 	noError(g.t, server.Client.Update(g.t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: g.namespace, Name: "keys"}, StringData: map[string]string{"alice": key},
+		Namespace: g.namespace, Name: "keys", StringData: map[string]string{"alice": key},
 	}))
 }
 

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,8 +30,8 @@ func BenchmarkStatus(b *testing.B) {
 	leader := replica()
 	gangwaytesting.Eventually(b, "ready", leader.ready)
 	for _, o := range []client.Object{
-		&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"}},
-		&gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "llm"}, Spec: gatewayv1.GatewaySpec{
+		&gatewayv1.GatewayClass{Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"}},
+		&gatewayv1.Gateway{Namespace: namespace, Name: "llm", Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 		}},
 	} {
@@ -90,7 +89,7 @@ func createRoutes(b *testing.B, namespace string, from, to int) {
 	for i := from; i < to; i++ {
 		group.Go(func() error {
 			return server.Client.Create(ctx, &gatewayv1.HTTPRoute{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("route-%d", i)},
+				Namespace: namespace, Name: fmt.Sprintf("route-%d", i),
 				Spec: gatewayv1.HTTPRouteSpec{
 					CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: "llm"}}},
 					Hostnames:       []gatewayv1.Hostname{gatewayv1.Hostname(fmt.Sprintf("route-%d.example.com", i))},

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,7 +25,7 @@ func TestFieldsOfAFutureGatewayAPI(t *testing.T) {
 	t.Cleanup(func() { noError(t, s.Stop()) })
 	s.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api", "config/crd/experimental")
 	addField := func(resource, path, schema string) {
-		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: resource + ".gateway.networking.k8s.io"}}
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: resource + ".gateway.networking.k8s.io"}
 		patch := fmt.Sprintf(`[{"op": "add", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/%s", "value": %s}]`, path, schema)
 		noError(t, s.Client.Patch(t.Context(), crd, client.RawPatch(types.JSONPatchType, []byte(patch))))
 	}

@@ -15,7 +15,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -169,7 +168,7 @@ func withCredentials(t *testing.T, api *kubetest.APIServer, objects []client.Obj
 	var issuers corev1.ConfigMapList
 	noError(t, api.Client.List(t.Context(), &issuers, client.HasLabels{"gangway.dev/issuer-keys"}))
 	noError(t, gangwaytesting.Equal(1, len(issuers.Items)))
-	objects = append(objects, &issuers.Items[0], &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "api-keys"}})
+	objects = append(objects, &issuers.Items[0], &corev1.Secret{Namespace: "default", Name: "api-keys"})
 	for _, o := range objects {
 		noError(t, api.Client.Get(t.Context(), client.ObjectKeyFromObject(o), o))
 	}

@@ -57,7 +57,7 @@ func (c modelCluster) addModel(t *testing.T, name, node, routing string) {
 func (c modelCluster) storeNode(t *testing.T, node, gpus string) {
 	t.Helper()
 	c.Store(t, &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: node, UID: types.UID(node), Labels: map[string]string{corev1.LabelHostname: node}},
+		Name: node, UID: types.UID(node), Labels: map[string]string{corev1.LabelHostname: node},
 		Status: corev1.NodeStatus{
 			Allocatable: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse(gpus), corev1.ResourcePods: resource.MustParse("10")},
 			Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
@@ -120,7 +120,7 @@ func (c modelCluster) runReplica(t *testing.T, model string, ordinal int, addres
 		slice = pod.Name
 	}
 	c.Store(t, &discoveryv1.EndpointSlice{ // The API rejects loopback addresses.
-		ObjectMeta:  metav1.ObjectMeta{Namespace: "default", Name: slice, UID: types.UID(slice), Labels: map[string]string{discoveryv1.LabelServiceName: model}},
+		Namespace: "default", Name: slice, UID: types.UID(slice), Labels: map[string]string{discoveryv1.LabelServiceName: model},
 		AddressType: discoveryv1.AddressTypeIPv4,
 		Ports:       []discoveryv1.EndpointPort{{Name: &port.Name, Protocol: &port.Protocol, Port: &port.Port}},
 		Endpoints: []discoveryv1.Endpoint{{

@@ -55,7 +55,7 @@ func startCluster(t *testing.T, source string) modelCluster {
 func (c modelCluster) startManager(t *testing.T, program string, flags ...string) (stop func()) {
 	t.Helper()
 	const namespace = "gangway-system"
-	noError(t, c.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
+	noError(t, c.Client.Create(t.Context(), &corev1.Namespace{Name: namespace}))
 	webhooks := c.Environment.WebhookInstallOptions
 	stop = startProgram(t, program, append(flags,
 		"--kubeconfig="+write(t, c.Environment.KubeConfig), "--namespace="+namespace, "--leader-elect=false",

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -43,7 +42,7 @@ func TestUpgradeKeepsExcludedNodesAndClaimsOnStandbyReplicas(t *testing.T) {
 	// Without another node, the model tries the failing node again. That takes a new Pod.
 	moved := c.awaitPod(t, "moved")
 	noError(t, gangwaytesting.Equal(recordedObject[corev1.Pod](t, c, "Pod", moved.Name).UID, moved.UID))
-	noError(t, c.Client.Delete(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "spare"}}))
+	noError(t, c.Client.Delete(t.Context(), &corev1.Node{Name: "spare"}))
 	c.markUnschedulable(t, moved)
 	c.awaitExclusions(t, "moved", nil)
 

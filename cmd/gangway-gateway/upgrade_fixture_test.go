@@ -223,10 +223,10 @@ func modelPod() *corev1.Pod { return entryPod("sleeping", 0, "server", modelAddr
 func entryPod(model string, group int, role, address string) *corev1.Pod {
 	name := fmt.Sprintf("%s-%d-%s-0-0", model, group, role)
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, UID: types.UID(name), Labels: map[string]string{
+		Namespace: "default", Name: name, UID: types.UID(name), Labels: map[string]string{
 			names.LabelModelServing: model, names.LabelGroup: names.Group(model, group), names.LabelRole: role,
 			names.LabelEntry: names.EntryValue, names.LabelServing: names.EntryValue,
-		}},
+		},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "llm:1"}}},
 		Status: corev1.PodStatus{
 			Phase: corev1.PodRunning, PodIP: address, PodIPs: []corev1.PodIP{{IP: address}},

@@ -15,7 +15,6 @@ import (
 
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -241,7 +240,7 @@ func putUnderLoad(t *testing.T, api *kubetest.APIServer) {
 		err := reportsLoad(ctx, api)
 		if err != nil {
 			// An autoscaler keeps a number that is nearly right, such as one from before the last request was counted.
-			autoscaler := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Namespace: queuedModel.Namespace, Name: queuedModel.Name}}
+			autoscaler := &gangwayv1alpha1.ModelAutoscaler{Namespace: queuedModel.Namespace, Name: queuedModel.Name}
 			noError(t, api.Client.Status().Patch(ctx, autoscaler, client.RawPatch(types.MergePatchType, []byte(`{"status": {"requests": 0}}`))))
 		}
 		return err

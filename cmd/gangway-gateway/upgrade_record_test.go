@@ -110,7 +110,7 @@ func createRecordedObjects(t *testing.T, api *kubetest.APIServer) []client.Objec
 	objects := []client.Object{
 		&appsv1.Deployment{ObjectMeta: owned}, &corev1.Service{ObjectMeta: owned}, &corev1.ServiceAccount{ObjectMeta: owned},
 		&policyv1.PodDisruptionBudget{ObjectMeta: owned},
-		&coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: recordedLease.Namespace, Name: recordedLease.Name}},
+		&coordinationv1.Lease{Namespace: recordedLease.Namespace, Name: recordedLease.Name},
 	}
 	return append(objects, createInput(t, api, "testdata/recorded.yaml")...)
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -73,7 +72,7 @@ func (c modelCluster) putOnStandby(t *testing.T, ms *workloadv1alpha1.ModelServi
 // setTaints changes the node of the original replica.
 func (c modelCluster) setTaints(t *testing.T, taints string) {
 	t.Helper()
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: podOf(leavingModel).Name}}
+	node := &corev1.Node{Name: podOf(leavingModel).Name}
 	noError(t, c.Client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"taints": `+taints+`}}`))))
 }
 

@@ -15,8 +15,6 @@ import (
 	"github.com/go-logr/logr"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -53,11 +51,11 @@ func BenchmarkCost(b *testing.B) {
 // API server calls the Pod webhook in ns.
 func startInstalled(b *testing.B, api *kubetest.APIServer, program, ns string) int {
 	address := gangwaytesting.FreeAddress(b)
-	must(b, api.Client.Create(b.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
+	must(b, api.Client.Create(b.Context(), &corev1.Namespace{Name: namespace}))
 	configurations, err := config.WebhookConfigurations(namespace)
 	must(b, err)
 	redirect := func(target *admissionregistrationv1.WebhookClientConfig, timeoutSeconds *int32) {
-		target.Service, target.URL = nil, ptr.To("https://"+address+*target.Service.Path)
+		target.Service, target.URL = nil, new("https://"+address+*target.Service.Path)
 		*timeoutSeconds = 30 // On a busy machine, the controller would skip the webhook.
 	}
 	validating, mutating := configurations[0].(*validatingConfiguration), configurations[1].(*mutatingConfiguration)

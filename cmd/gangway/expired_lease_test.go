@@ -9,7 +9,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/gangway-serving/gangway/internal/command"
@@ -25,12 +24,12 @@ func TestManagerDoesNotWriteAfterTheLeaseHasExpired(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, Name: leaseName}}
+	lease := &coordinationv1.Lease{Namespace: o.namespace, Name: leaseName}
 	if err := errors.Join(server.Client.Create(t.Context(), lease), mgr.GetClient().Update(t.Context(), lease)); err != nil {
 		t.Fatal(err)
 	}
 	gangwaytesting.Eventually(t, "writes are rejected", func(ctx context.Context) error {
-		service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: o.namespace, GenerateName: "a-"}, Spec: corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone}}
+		service := &corev1.Service{Namespace: o.namespace, GenerateName: "a-", Spec: corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone}}
 		if err := mgr.GetClient().Create(ctx, service); !errors.Is(err, cluster.ErrLeaseExpired) {
 			return fmt.Errorf("the write returned %w", err)
 		}

@@ -51,7 +51,7 @@ func startInjector(t testing.TB, args ...string) *injector {
 	in.configuration.Webhooks = in.configuration.Webhooks[:1]
 	in.configuration.Webhooks[0].TimeoutSeconds = ptr.To[int32](30) // A busy machine must not look like a webhook that hangs.
 	target := &in.configuration.Webhooks[0].ClientConfig
-	target.Service, target.URL = nil, ptr.To("https://"+in.webhook+webhooks.PathPod)
+	target.Service, target.URL = nil, new("https://"+in.webhook+webhooks.PathPod)
 	must(t, server.Client.Create(t.Context(), in.configuration))
 	t.Cleanup(func() {
 		must(t, client.IgnoreNotFound(server.Client.Delete(context.Background(), in.configuration)))
@@ -76,8 +76,8 @@ func awaitPodResponse(t testing.TB, c client.Client, ns, want string) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the response "+want, func(ctx context.Context) error {
 		got := fmt.Sprint(c.Create(ctx, &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "probe", Labels: map[string]string{names.LabelModelServing: "a", names.LabelGroup: "a-0"}},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}},
+			Namespace: ns, Name: "probe", Labels: map[string]string{names.LabelModelServing: "a", names.LabelGroup: "a-0"},
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}},
 		}, client.DryRunAll))
 		if !strings.Contains(got, want) {
 			return fmt.Errorf("got %s", got)

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -54,7 +53,7 @@ func TestModelWaitsForTheMemoryOfOthers(t *testing.T) {
 func TestReplicasBeyondAQuotaLeaveTheMemoryToOthers(t *testing.T) {
 	t.Setenv("GOMEMLIMIT", "128MiB")
 	in := startInjector(t)
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: in.ns, Name: "no-pods"}}
+	quota := &corev1.ResourceQuota{Namespace: in.ns, Name: "no-pods"}
 	quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}
 	must(t, server.Client.Create(t.Context(), quota))
 	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}

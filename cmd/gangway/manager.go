@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
@@ -140,10 +139,10 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		LeaderElectionID:              leaseName,
 		LeaderElectionNamespace:       leaderElectionNamespace(o),
 		LeaderElectionReleaseOnCancel: true, // the process exits when Start returns
-		LeaseDuration:                 ptr.To(o.leaseDuration),
-		RenewDeadline:                 ptr.To(o.renewDeadline),
-		RetryPeriod:                   ptr.To(o.retryPeriod),
-		GracefulShutdownTimeout:       ptr.To(o.shutdownTimeout),
+		LeaseDuration:                 new(o.leaseDuration),
+		RenewDeadline:                 new(o.renewDeadline),
+		RetryPeriod:                   new(o.retryPeriod),
+		GracefulShutdownTimeout:       new(o.shutdownTimeout),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("create the manager: %w", err)

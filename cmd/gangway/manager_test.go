@@ -20,7 +20,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	certutil "k8s.io/client-go/util/cert"
 	"k8s.io/utils/ptr"
@@ -56,7 +55,7 @@ type program struct {
 // authentication unless args contain --metrics-secure.
 func start(t testing.TB, args ...string) *program {
 	t.Helper()
-	err := server.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	err := server.Client.Create(t.Context(), &corev1.Namespace{Name: namespace})
 	if client.IgnoreAlreadyExists(err) != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,6 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -26,7 +25,7 @@ import (
 // tokenOf creates a ServiceAccount and returns a token for it.
 func tokenOf(t *testing.T, name string) string {
 	t.Helper()
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	account := &corev1.ServiceAccount{Namespace: namespace, Name: name}
 	if err := server.Client.Create(t.Context(), account); err != nil {
 		t.Fatal(err)
 	}
@@ -54,9 +53,9 @@ func allowMetrics(t *testing.T, account string) {
 		t.Fatal(err)
 	}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: account},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: account}},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
+		Name:     account,
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: account}},
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
 	}
 	for _, object := range []client.Object{role, binding} {
 		if err := server.Client.Create(t.Context(), object); err != nil {
@@ -132,7 +131,7 @@ func TestMetricsRequirePermission(t *testing.T) {
 	}
 
 	// Without the Secret, the leader issues a new CA. The client trusts no other.
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: certs.SecretName}}
+	secret := &corev1.Secret{Namespace: namespace, Name: certs.SecretName}
 	if err := server.Client.Delete(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}

@@ -62,7 +62,7 @@ func measureNodes(b *testing.B, program string, nodes int) float64 {
 // gpuNode has as many labels as feature discovery gives a node with GPUs, and as many images as a kubelet reports. One node in ten
 // has a notice.
 func gpuNode(i int) *corev1.Node {
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprintf("ip-10-0-%d-%d.eu-west-1.compute.internal", i/250, i%250)}}
+	node := &corev1.Node{Name: fmt.Sprintf("ip-10-0-%d-%d.eu-west-1.compute.internal", i/250, i%250)}
 	for n := range 120 {
 		metav1.SetMetaDataLabel(&node.ObjectMeta, fmt.Sprint("feature.node.kubernetes.io/cpu-cpuid.FEATURE", n), "true")
 	}

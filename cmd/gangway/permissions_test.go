@@ -15,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -58,7 +57,7 @@ func TestMissingPermissionsAreListed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: installation}}
+	role := &rbacv1.ClusterRole{Name: installation}
 	for _, object := range objects {
 		switch r := object.(type) {
 		case *rbacv1.ClusterRole:
@@ -68,9 +67,9 @@ func TestMissingPermissionsAreListed(t *testing.T) {
 		}
 	}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: installation},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: "gangway-without-events"}},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
+		Name:     installation,
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: "gangway-without-events"}},
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
 	}
 	for _, object := range []client.Object{role, binding} {
 		if err := server.Client.Create(t.Context(), object); err != nil {
@@ -115,7 +114,7 @@ func TestPermissionsThatCannotBeListedAreChecked(t *testing.T) {
 		}
 	}))
 	defer api.Close()
-	got, err := checkPermissions(t.Context(), &rest.Config{Host: api.URL, QPS: -1, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, defaultOptions())
+	got, err := checkPermissions(t.Context(), &rest.Config{Host: api.URL, QPS: -1, ContentType: "application/json"}, defaultOptions())
 	if err != nil {
 		t.Fatal(err)
 	}

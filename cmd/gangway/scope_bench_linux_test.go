@@ -12,7 +12,6 @@ import (
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -47,7 +46,7 @@ func BenchmarkScope(b *testing.B) {
 
 // createTeams creates a Gateway, and namespaces with models of four Pods that use it. It returns the namespaces.
 func createTeams(b *testing.B, api *kubetest.APIServer, teams, models int) (namespaces []string) {
-	must(b, api.Client.Create(b.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
+	must(b, api.Client.Create(b.Context(), &corev1.Namespace{Name: namespace}))
 	for range teams {
 		ns := api.Namespace(b, nil)
 		namespaces = append(namespaces, ns)
@@ -60,11 +59,11 @@ func createTeams(b *testing.B, api *kubetest.APIServer, teams, models int) (name
 		}
 	}
 	must(b, api.Client.Create(b.Context(), &gatewayv1.GatewayClass{
-		ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: names.GatewayController},
+		Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: names.GatewayController},
 	}))
 	all := &gatewayv1.AllowedRoutes{Namespaces: &gatewayv1.RouteNamespaces{From: new(gatewayv1.NamespacesFromAll)}}
 	must(b, api.Client.Create(b.Context(), &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespaces[0], Name: "llm"},
+		Namespace: namespaces[0], Name: "llm",
 		Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType, AllowedRoutes: all}},
 		},

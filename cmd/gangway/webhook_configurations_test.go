@@ -90,7 +90,7 @@ func TestChangedWebhookConfigurationsAreReported(t *testing.T) {
 		"namespace selector":    {mutating, func() { mutating.Webhooks[0].NamespaceSelector.MatchExpressions[0].Values[0] = "default" }, "pod.gangway.dev: namespaceSelector is"},
 		"match conditions":      {validating, func() { validating.Webhooks[0].MatchConditions[0].Expression = "false" }, "modelserving.gangway.dev: matchConditions is"},
 		"another installation":  {mutating, func() { mutating.Webhooks[0].ClientConfig.Service.Namespace = "other" }, "it calls the Gangway installation in namespace other instead of " + namespace},
-		"other path in Service": {mutating, func() { mutating.Webhooks[0].ClientConfig.Service.Path = ptr.To("/") }, `the path in clientConfig is "/", want "/mutate--v1-pod"`},
+		"other path in Service": {mutating, func() { mutating.Webhooks[0].ClientConfig.Service.Path = new("/") }, `the path in clientConfig is "/", want "/mutate--v1-pod"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			metric := validatingMetric

@@ -141,14 +141,14 @@ func configureWebhook(t *testing.T, address string, certificate testCertificate)
 	t.Helper()
 	namespace := server.Namespace(t, nil)
 	configuration := &admissionregistrationv1.MutatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Name: namespace,
 		Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name:              "stop.test.gangway.dev",
 			ClientConfig:      admissionregistrationv1.WebhookClientConfig{URL: new("https://" + address), CABundle: certificate.ca},
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create},
-				Rule:       admissionregistrationv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"}},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"configmaps"},
 			}},
 			SideEffects:             new(admissionregistrationv1.SideEffectClassNone),
 			TimeoutSeconds:          new(int32(5)),
@@ -164,7 +164,7 @@ func configureWebhook(t *testing.T, address string, certificate testCertificate)
 		}
 	})
 	return func(ctx context.Context) (string, error) {
-		signed := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signed"}}
+		signed := &corev1.ConfigMap{Namespace: namespace, Name: "signed"}
 		err := server.Client.Create(ctx, signed, client.DryRunAll)
 		return signed.Data["replica"], err
 	}

@@ -10,7 +10,6 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -53,7 +52,7 @@ func TestOlderAPI(t *testing.T) {
 func TestClusterWithoutGangway(t *testing.T) {
 	restoreCRDs(t)
 	for _, name := range []string{"modelservings.workload.serving.volcano.sh", "vllmservices.aiinfra.example.com"} {
-		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: name}
 		if err := server.Client.Delete(t.Context(), crd); err != nil {
 			t.Fatal(err)
 		}

@@ -58,8 +58,8 @@ func BenchmarkGPUs(b *testing.B) {
 				server.Store(b, obj)
 			}
 			server.Store(b, &aiinfrav1alpha1.VLLMService{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "team-0", Name: "large"},
-				Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "registry.example/large", ModelName: "large", ModelPath: "/model"},
+				Namespace: "team-0", Name: "large",
+				Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "registry.example/large", ModelName: "large", ModelPath: "/model"},
 			})
 			measure := func(want string, times int, args ...string) {
 				b.Run(args[0], func(b *testing.B) {

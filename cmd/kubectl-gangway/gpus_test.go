@@ -20,7 +20,7 @@ import (
 func allowList(t *testing.T, user, namespace string, resources ...string) {
 	t.Helper()
 	named := metav1.ObjectMeta{Namespace: namespace, Name: user + "-" + namespace + "-lists"}
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: named.Name}, Rules: []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: resources, Verbs: []string{"list"}}}}
+	role := &rbacv1.ClusterRole{Name: named.Name, Rules: []rbacv1.PolicyRule{{APIGroups: []string{"*"}, Resources: resources, Verbs: []string{"list"}}}}
 	ref, subjects := rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name}, []rbacv1.Subject{{Kind: "User", Name: user}}
 	var binding client.Object = &rbacv1.RoleBinding{ObjectMeta: named, RoleRef: ref, Subjects: subjects}
 	if namespace == "" {
@@ -36,7 +36,7 @@ func TestGPUsShowsEachUserWhatTheyMayKnow(t *testing.T) {
 	c := gpustest.Small()
 	c.ModelWaitingForSwap("research", "secret", "1")
 	for _, name := range []string{"chat", "research"} {
-		server.Store(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		server.Store(t, &corev1.Namespace{Name: name})
 	}
 	for _, obj := range c.Objects() {
 		server.Store(t, obj)

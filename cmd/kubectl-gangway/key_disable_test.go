@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -69,7 +68,7 @@ func TestDisableSaysWhatStillAdmitsTheUser(t *testing.T) {
 	for _, line := range []string{"research --user=alice", "support --user=alice", "chat-page --for-users", "batch"} {
 		b.succeed("create " + line)
 	}
-	policy := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "api-keys"}}
+	policy := &gangwayv1alpha1.TokenPolicy{Namespace: b.namespace, Name: "api-keys"}
 	const sso = `{"spec": {"jwt": [{"issuer": "https://sso.example.com", "audiences": ["llm"], "allowUnlisted": true}]}}`
 	if err := server.Client.Patch(t.Context(), policy, client.RawPatch(types.MergePatchType, []byte(sso))); err != nil {
 		t.Fatal(err)
@@ -85,7 +84,7 @@ func TestDisablingKeysThatWereWrittenByHand(t *testing.T) {
 	const plain = "a-plain-key-that-ends-with-1234"
 	b := newKeyBed(t, "api-keys")
 	entry := "# A comment\n" + plain + "\nsha256 " + tokenpolicy.Hash(plain) + "\nshared\nnot a key\n"
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "api-keys"}, StringData: map[string]string{"alice": entry, "bob": "shared"}})
+	b.create(&corev1.Secret{Name: "api-keys", StringData: map[string]string{"alice": entry, "bob": "shared"}})
 	b.expectOutput("disable alice --key=1234", "^Disabled 2 keys")
 	b.expectOutput("disable alice", "(?s)^Disabled 0 keys.*skipped 2 invalid keys")
 	b.expectDisabled(plain)
@@ -98,7 +97,7 @@ func TestDisablingKeysThatWereWrittenByHand(t *testing.T) {
 func TestDisableSaysWhichOtherSecretStillAdmitsTheUser(t *testing.T) {
 	b := newKeyBed(t, "api-keys", "other")
 	copied := b.succeed("create batch --secret=api-keys")
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "other"}, StringData: map[string]string{"nightly": copied}})
+	b.create(&corev1.Secret{Name: "other", StringData: map[string]string{"nightly": copied}})
 	b.expectOutput("disable batch --secret=api-keys", `^Disabled .*\nnote: the same key is still valid for nightly in the Secret \S+/other\b.*\n$`)
 	b.expectOutput("disable nightly --secret=other", `^Disabled .*\n$`)
 
@@ -119,7 +118,7 @@ func TestARepeatedLineDoesNotLiftASuspension(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			newBed := func() keyBed {
 				b := newKeyBed(t, "api-keys")
-				b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "api-keys"}, StringData: map[string]string{"alice": entry}})
+				b.create(&corev1.Secret{Name: "api-keys", StringData: map[string]string{"alice": entry}})
 				return b
 			}
 			rotated, revoked := newBed(), newBed()

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -15,7 +14,7 @@ func TestKeyCommandsFindAnAddressInAnyCase(t *testing.T) {
 	// Release 0.7.0 stored such names when a script read them from a Windows file.
 	lines := "sha256 " + tokenpolicy.Hash("sk-first") + " user=%EF%BB%BFAlice.Meyer@Example.com%0D\r\n" +
 		"sha256 " + tokenpolicy.Hash("sk-unexpanded") + " user=%7B%7BUSER%7D%7D\r\n"
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "api-keys"}, StringData: map[string]string{"research": lines}})
+	b.create(&corev1.Secret{Name: "api-keys", StringData: map[string]string{"research": lines}})
 	b.succeed("create research --user=\ufeffALICE.MEYER@example.com")
 	bob := b.succeed("create research --user=bob@example.com")
 	b.says("list --user=alice.meyer@example.com", 0, `^CLIENT.*\n.*Alice.Meyer@Example.com.*\nresearch +ALICE.MEYER@example.com .*\n$`)

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -30,7 +29,7 @@ func newKeyBed(t *testing.T, secrets ...string) keyBed {
 	b := keyBed{t, server.Namespace(t, nil)}
 	target := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: "llm"}
 	for _, name := range secrets {
-		b.create(&gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gangwayv1alpha1.TokenPolicySpec{
+		b.create(&gangwayv1alpha1.TokenPolicy{Name: name, Spec: gangwayv1alpha1.TokenPolicySpec{
 			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: target}},
 			APIKeys:    &gangwayv1alpha1.TokenPolicyKeys{Secret: name},
 		}})
@@ -146,7 +145,7 @@ func TestKeyNamesTheToolThatWritesTheSecretAgain(t *testing.T) {
 		{labels: marks{"app.kubernetes.io/instance": "llm"}, manager: "kubectl-create"},
 	} {
 		secret := &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: fmt.Sprint("keys-", i), Labels: tc.labels, Annotations: tc.annotations},
+			Namespace: b.namespace, Name: fmt.Sprint("keys-", i), Labels: tc.labels, Annotations: tc.annotations,
 			StringData: marks{"alice": "sk-alice"},
 		}
 		if err := server.Client.Create(t.Context(), secret, client.FieldOwner(tc.manager)); err != nil {
@@ -176,7 +175,7 @@ func TestKeysThatWereWrittenByHand(t *testing.T) {
 	const alice, bob = "sk-0123456789abcdefghijklmnop", "hunter2"
 	b := newKeyBed(t, "api-keys")
 	b.create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: "api-keys", Labels: map[string]string{"app.kubernetes.io/managed-by": "Helm"}},
+		Name: "api-keys", Labels: map[string]string{"app.kubernetes.io/managed-by": "Helm"},
 		StringData: map[string]string{"alice": "\uFEFF# laptop\r\n" + alice + "\r\n", "bob": bob},
 	})
 	if got := b.succeed("list") + b.succeed("list -o json"); !strings.Contains(got, "...mnop") || strings.Contains(got, "0123") || strings.Contains(got, "ter2") {
@@ -213,9 +212,9 @@ func TestKeysThatAreCreatedAtOnceAreAllKept(t *testing.T) {
 func TestMistakesWithKeys(t *testing.T) {
 	b := newKeyBed(t, "api-keys")
 	key := b.succeed("create alice")
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "frozen"}, Immutable: new(true)})
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "release"}, Type: "helm.sh/release.v1"})
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "full"}, StringData: map[string]string{"a": strings.Repeat("a", corev1.MaxSecretSize)}})
+	b.create(&corev1.Secret{Name: "frozen", Immutable: new(true)})
+	b.create(&corev1.Secret{Name: "release", Type: "helm.sh/release.v1"})
+	b.create(&corev1.Secret{Name: "full", StringData: map[string]string{"a": strings.Repeat("a", corev1.MaxSecretSize)}})
 	for line, want := range map[string]string{
 		"rotat alice":                       `did you mean "rotate"?`,
 		"create":                            "CLIENT is missing",

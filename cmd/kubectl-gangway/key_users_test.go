@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -63,7 +62,7 @@ func TestTheKeyOfAChatPage(t *testing.T) {
 	b := newKeyBed(t, "api-keys")
 	b.says("create page --for-users", 0, "note: .*name: page, userHeader")
 	b.says("create research --user=alice", 0, "note: .*does not track usage")
-	policy := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "api-keys"}}
+	policy := &gangwayv1alpha1.TokenPolicy{Namespace: b.namespace, Name: "api-keys"}
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"userBudget": {"tokens": 1}, "clients": [{"name": "page", "userHeader": "X-User"}]}}`))
 	if err := server.Client.Patch(t.Context(), policy, patch); err != nil {
 		t.Fatal(err)
@@ -81,7 +80,7 @@ func TestTheKeyOfAChatPage(t *testing.T) {
 
 func TestAKeyThatTwoUsersHave(t *testing.T) {
 	b, line := newKeyBed(t, "api-keys"), "sha256 "+tokenpolicy.Hash("sk-both")
-	b.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "api-keys"}, StringData: map[string]string{"research": line + " user=alice\n" + line + " user=bob"}})
+	b.create(&corev1.Secret{Name: "api-keys", StringData: map[string]string{"research": line + " user=alice\n" + line + " user=bob"}})
 	b.says("list", 0, `(.*Invalid: another line has the same key.*\n){2}`)
 	b.says("rotate research --user=alice", 1, "revoke it")
 	b.succeed("revoke research --user=alice")

@@ -217,7 +217,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 			r.creates.stop()
 		}
 		metrics.RecordWriteFailure(failure.Fault, gvk.Kind)
-		return outcome{Result: Result{Faults: []action.Fault{failure.Fault}}, done: overwritten || a.Optional && !failure.stale}
+		return outcome{Faults: []action.Fault{failure.Fault}, done: overwritten || a.Optional && !failure.stale}
 	}
 	if wrote {
 		metrics.RecordWrite(a, gvk.Kind)
@@ -225,7 +225,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 			r.Emit(r.owner, string(a.Verb), *a.Event)
 		}
 	}
-	return outcome{Result: Result{Written: []Written{{
+	return outcome{Written: []Written{{
 		GroupVersionKind: gvk, Verb: a.Verb, Name: written.GetName(), UID: written.GetUID(), ResourceVersion: written.GetResourceVersion(),
-	}}}, done: true}
+	}}, done: true}
 }

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/controllers/apply"
@@ -74,7 +73,7 @@ func TestObjectOfAnotherOwnerIsReportedAndNotChanged(t *testing.T) {
 	b := newFixture(t)
 	other := b.service(0)
 	other.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "theirs", UID: "1234", Controller: ptr.To(true),
+		APIVersion: "apps/v1", Kind: "ReplicaSet", Name: "theirs", UID: "1234", Controller: new(true),
 	}}
 	unowned := b.pod(1, 1)
 	unowned.OwnerReferences = nil
@@ -172,8 +171,8 @@ func (b *fixture) quota(n int64) {
 	b.Helper()
 	hard := corev1.ResourceList{corev1.ResourcePods: *resource.NewQuantity(n, resource.DecimalSI)}
 	quota := &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Name: "few", UID: "few", Namespace: b.ms.Namespace},
-		Spec:       corev1.ResourceQuotaSpec{Hard: hard},
+		Name: "few", UID: "few", Namespace: b.ms.Namespace,
+		Spec: corev1.ResourceQuotaSpec{Hard: hard},
 	}
 	// No quota controller runs here; admission starts from the usage in the status.
 	quota.Status.Hard = hard
@@ -400,7 +399,7 @@ func TestFailureStopsLaterPhases(t *testing.T) {
 func TestTerminatingNamespaceIsTransient(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: b.ms.Namespace}}
+	ns := &corev1.Namespace{Name: b.ms.Namespace}
 	b.must(b.client.Delete(context.Background(), ns))
 	got := b.do(sequence(create(b.pod(0, 0))))
 	if len(got) != 1 || !strings.HasPrefix(got[0], "Transient ") || !strings.Contains(got[0], "being terminated") {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -78,9 +79,7 @@ func TestRevisionNameIsTaken(t *testing.T) {
 			labels := map[string]string(nil)
 			if tc.labels {
 				labels = map[string]string{"theirs.example/note": "keep"}
-				for k, v := range wanted.Labels {
-					labels[k] = v
-				}
+				maps.Copy(labels, wanted.Labels)
 			}
 			if diff := cmp.Diff(labels, now.Labels); diff != "" {
 				t.Errorf("labels (-want +got):\n%s", diff)

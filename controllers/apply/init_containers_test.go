@@ -7,7 +7,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -29,17 +28,17 @@ func TestALimitRangeChangesATemplateOnlyWithARollout(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "qwen", UID: "qwen"}}
+	v := &aiinfrav1alpha1.VLLMService{Namespace: ns, Name: "qwen", UID: "qwen"}
 	v.Spec.Image, v.Spec.Resources.Limits = "vllm:1", corev1.ResourceList{gpu: resource.MustParse("1")}
 	v.Spec.InitContainers = []corev1.Container{{Name: initcontainer.Container, Image: "vllm:1"}}
 	d := vllm.Deployment(v)
 	must(c.Create(t.Context(), d))
 	maximum := corev1.LimitRangeItem{Type: corev1.LimitTypeContainer, Max: corev1.ResourceList{gpu: resource.MustParse("4")}}
 	must(c.Create(t.Context(), &corev1.LimitRange{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "gpus"}, Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{maximum}},
+		Namespace: ns, Name: "gpus", Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{maximum}},
 	}))
 	gangwaytesting.Eventually(t, "the LimitRange applies", func(ctx context.Context) error {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "probe"}, Spec: *d.Spec.Template.Spec.DeepCopy()}
+		pod := &corev1.Pod{Namespace: ns, Name: "probe", Spec: *d.Spec.Template.Spec.DeepCopy()}
 		must(c.Create(ctx, pod, client.DryRunAll))
 		return gangwaytesting.Equal(maximum.Max, pod.Spec.InitContainers[0].Resources.Limits)
 	})

@@ -52,7 +52,7 @@ func TestUnavailableWebhookIsTransient(t *testing.T) {
 	down := httptest.NewTLSServer(http.NotFoundHandler()) // The API server does not trust its certificate.
 	t.Cleanup(down.Close)
 	hook := &admissionregistrationv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: "down-" + b.ms.Namespace},
+		Name: "down-" + b.ms.Namespace,
 		Webhooks: []admissionregistrationv1.ValidatingWebhook{{
 			Name:                    "down.test.example",
 			AdmissionReviewVersions: []string{"v1"},
@@ -62,7 +62,7 @@ func TestUnavailableWebhookIsTransient(t *testing.T) {
 			NamespaceSelector:       &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: b.ms.Namespace}},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create},
-				Rule:       admissionregistrationv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
+				APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 			}},
 		}},
 	}

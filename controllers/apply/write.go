@@ -9,7 +9,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
@@ -86,9 +85,9 @@ func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (m
 // delete deletes the observed object, and reports whether it did. It does nothing if the object is already gone, or has
 // been replaced by another object with the same name.
 func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (bool, *writeFailure) {
-	preconditions := client.Preconditions{UID: ptr.To(obj.GetUID())}
+	preconditions := client.Preconditions{UID: new(obj.GetUID())}
 	if a.IfUnchanged {
-		preconditions.ResourceVersion = ptr.To(obj.GetResourceVersion())
+		preconditions.ResourceVersion = new(obj.GetResourceVersion())
 	}
 	opts := []client.DeleteOption{preconditions}
 	if _, isJob := obj.(*batchv1.Job); isJob {
@@ -105,7 +104,7 @@ func (r *run) delete(ctx context.Context, a action.Action, obj client.Object) (b
 	case err == nil:
 		return true, nil
 	case apierrors.IsConflict(err) && a.IfUnchanged:
-		return false, &writeFailure{Fault: action.Fault{Action: a, Kind: action.Changed, Message: err.Error()}}
+		return false, &writeFailure{Action: a, Kind: action.Changed, Message: err.Error()}
 	case apierrors.IsNotFound(err), apierrors.IsConflict(err):
 		return false, nil
 	default:

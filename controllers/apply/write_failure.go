@@ -62,28 +62,28 @@ type writeFailure struct {
 func failed(a action.Action, err error) *writeFailure {
 	kind := kindOf(err)
 	return &writeFailure{
-		Fault:        action.Fault{Action: a, Kind: kind, Message: err.Error()},
+		Action: a, Kind: kind, Message: err.Error(),
 		stopsCreates: kind != foreignmutations.KindHarmfulChange && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
 		stale:        apierrors.IsConflict(err),
 	}
 }
 
 func refused(a action.Action, message string) *writeFailure {
-	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.Refused, Message: message}}
+	return &writeFailure{Action: a, Kind: action.Refused, Message: message}
 }
 
 // collision returns the failure for a hash collision, in which an object with the same owner and the same hash in its
 // name has different content.
 func collision(a action.Action, kind string) *writeFailure {
-	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.HashCollision, Message: fmt.Sprintf(
-		"%s %q already exists with the same hash but different content", kind, a.Object.GetName())}}
+	return &writeFailure{Action: a, Kind: action.HashCollision, Message: fmt.Sprintf(
+		"%s %q already exists with the same hash but different content", kind, a.Object.GetName())}
 }
 
 // overwritten returns the failure for an update that the API server accepted without changing the object, because
 // admission reverted it.
 func overwritten(a action.Action, kind string) *writeFailure {
-	return &writeFailure{Fault: action.Fault{Action: a, Kind: action.Overwritten, Message: fmt.Sprintf(
-		"the update of %s %q had no effect: an admission webhook or policy in the cluster reverts it", kind, a.Object.GetName())}}
+	return &writeFailure{Action: a, Kind: action.Overwritten, Message: fmt.Sprintf(
+		"the update of %s %q had no effect: an admission webhook or policy in the cluster reverts it", kind, a.Object.GetName())}
 }
 
 // checkOwner returns a failure if current, the existing object with the name that the action tried to create, is
@@ -92,11 +92,11 @@ func checkOwner(a action.Action, kind string, current, owner metav1.Object) *wri
 	otherOwner := !metav1.IsControlledBy(current, owner)
 	switch {
 	case current.GetDeletionTimestamp() != nil:
-		return &writeFailure{otherOwner: otherOwner, Fault: action.Fault{Action: a, Kind: action.Transient, Message: fmt.Sprintf(
-			"%s %q is still terminating; its replacement will be created afterward", kind, current.GetName())}}
+		return &writeFailure{otherOwner: otherOwner, Action: a, Kind: action.Transient, Message: fmt.Sprintf(
+			"%s %q is still terminating; its replacement will be created afterward", kind, current.GetName())}
 	case otherOwner:
-		return &writeFailure{otherOwner: true, Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
-			"%s %q already exists: %s", kind, current.GetName(), describeOwner(current, owner))}}
+		return &writeFailure{otherOwner: true, Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
+			"%s %q already exists: %s", kind, current.GetName(), describeOwner(current, owner))}
 	default:
 		return nil
 	}
@@ -107,9 +107,9 @@ func checkOwner(a action.Action, kind string, current, owner metav1.Object) *wri
 func checkLabels(a action.Action, kind string, current metav1.Object) *writeFailure {
 	for _, key := range cacheLabels {
 		if got, want := current.GetLabels()[key], a.Object.GetLabels()[key]; got != want {
-			return &writeFailure{Fault: action.Fault{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
+			return &writeFailure{Action: a, Kind: action.NameConflict, Message: fmt.Sprintf(
 				"%s %q already exists, but its label %s is %q instead of %q, so Gangway does not see it: restore the label or delete the object",
-				kind, current.GetName(), key, got, want)}}
+				kind, current.GetName(), key, got, want)}
 		}
 	}
 	return nil

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -23,7 +22,7 @@ func (c *thousandNodes) List(_ context.Context, list client.ObjectList, opts ...
 	options, page := (&client.ListOptions{}).ApplyOptions(opts), list.(*corev1.NodeList)
 	next, _ := strconv.Atoi(options.Continue)
 	for range options.Limit {
-		page.Items = append(page.Items, corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strconv.Itoa(next)}, Spec: corev1.NodeSpec{Unschedulable: next < c.cordoned}})
+		page.Items = append(page.Items, corev1.Node{Name: strconv.Itoa(next), Spec: corev1.NodeSpec{Unschedulable: next < c.cordoned}})
 		next++
 	}
 	if next < 1000 {

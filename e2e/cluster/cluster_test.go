@@ -103,8 +103,8 @@ func TestStateIsSavedAndLoaded(t *testing.T) {
 		t.Fatalf("an empty directory returns %v, %v", s, err)
 	}
 	want := &state{Ready: true, Ports: map[string]int{"etcd": 1}, Manager: &managerState{Path: "gangway", Args: []string{"--a"}}}
-	want.put(process{Name: "etcd", identity: identity{PID: 7, Start: 8, Boot: "b"}, Log: "old"})
-	want.put(process{Name: "etcd", identity: identity{PID: 9, Start: 10, Boot: "b"}, Log: "new"})
+	want.put(process{Name: "etcd", PID: 7, Start: 8, Boot: "b", Log: "old"})
+	want.put(process{Name: "etcd", PID: 9, Start: 10, Boot: "b", Log: "new"})
 	if err := want.save(dir); err != nil {
 		t.Fatal(err)
 	}

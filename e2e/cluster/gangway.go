@@ -16,11 +16,9 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -250,9 +248,9 @@ const tokenExpiration = 365 * 24 * time.Hour
 
 // writeAccountKubeconfig writes a kubeconfig with the permissions of a ServiceAccount to a file in the state directory.
 func (c *Cluster) writeAccountKubeconfig(ctx context.Context, cl client.Client, key client.ObjectKey, file string) error {
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	account := &corev1.ServiceAccount{Namespace: key.Namespace, Name: key.Name}
 	token := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{
-		ExpirationSeconds: ptr.To(int64(tokenExpiration.Seconds())),
+		ExpirationSeconds: new(int64(tokenExpiration.Seconds())),
 	}}
 	if err := cl.SubResource("token").Create(ctx, account, token); err != nil {
 		return fmt.Errorf("create a token for ServiceAccount %s/%s: %w", account.Namespace, account.Name, err)

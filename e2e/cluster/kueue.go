@@ -187,8 +187,8 @@ func (c *Cluster) mountKueueCertificate(ctx context.Context, cl client.Client) e
 // kueueWebhookReady returns an error until the API server can create Pods, for which it must call Kueue.
 func kueueWebhookReady(ctx context.Context, cl client.Client) error {
 	probe := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, GenerateName: "probe-"},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: "probe"}}},
+		Namespace: metav1.NamespaceDefault, GenerateName: "probe-",
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: "probe"}}},
 	}
 	if err := cl.Create(ctx, probe, client.DryRunAll); err != nil {
 		return fmt.Errorf("call Kueue's webhook: %w", err)

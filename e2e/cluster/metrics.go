@@ -27,11 +27,11 @@ func (c *Cluster) MetricsToken(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: metricsReader}}
+	account := &corev1.ServiceAccount{Namespace: metav1.NamespaceDefault, Name: metricsReader}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: metricsReader},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: account.Namespace, Name: account.Name}},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "gangway-metrics-reader"},
+		Name:     metricsReader,
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: account.Namespace, Name: account.Name}},
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "gangway-metrics-reader"},
 	}
 	for _, obj := range []client.Object{binding, account} {
 		if err := cl.Create(ctx, obj); client.IgnoreAlreadyExists(err) != nil {

@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -70,16 +69,14 @@ func createNodes(ctx context.Context, cl client.Client, o NodeOptions) error {
 	}
 	for i := range o.Count {
 		node := &corev1.Node{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: NodeName(i),
-				Labels: map[string]string{
-					corev1.LabelHostname:      NodeName(i),
-					corev1.LabelArchStable:    "amd64",
-					corev1.LabelOSStable:      "linux",
-					corev1.LabelTopologyZone:  fmt.Sprintf("zone-%d", i%2),
-					"type":                    "kwok",
-					"node.gangway.dev/origin": "e2e-cluster",
-				},
+			Name: NodeName(i),
+			Labels: map[string]string{
+				corev1.LabelHostname:      NodeName(i),
+				corev1.LabelArchStable:    "amd64",
+				corev1.LabelOSStable:      "linux",
+				corev1.LabelTopologyZone:  fmt.Sprintf("zone-%d", i%2),
+				"type":                    "kwok",
+				"node.gangway.dev/origin": "e2e-cluster",
 			},
 			Status: corev1.NodeStatus{Capacity: resources, Allocatable: resources},
 		}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"io"
+	"strings"
 	"text/tabwriter"
 )
 
@@ -54,15 +55,16 @@ func (s *Status) Running() bool {
 // Print writes the status as a table.
 func (s *Status) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
-	rows := "NAME\tSTATE\tPID\tADDRESS\tLOG\n"
+	var rows strings.Builder
+	rows.WriteString("NAME\tSTATE\tPID\tADDRESS\tLOG\n")
 	for _, p := range s.Processes {
 		state := "running"
 		if !p.Running {
 			state = "exited"
 		}
-		rows += fmt.Sprintf("%s\t%s\t%d\t%s\t%s\n", p.Name, state, p.PID, p.Address, p.Log)
+		rows.WriteString(fmt.Sprintf("%s\t%s\t%d\t%s\t%s\n", p.Name, state, p.PID, p.Address, p.Log))
 	}
-	if _, err := io.WriteString(w, rows); err != nil {
+	if _, err := io.WriteString(w, rows.String()); err != nil {
 		return fmt.Errorf("print the status: %w", err)
 	}
 	return w.Flush()

@@ -64,7 +64,7 @@ func newJob(t *testing.T) job {
 	must(t, os.Chmod(filepath.Dir(volume), 0o755))
 	must(t, os.Chmod(volume, 0o777))
 	return job{
-		Request: download.Request{Model: model}, t: t, hub: hubtest.Start(t), client: "oldest", volume: volume, user: 54321,
+		Model: model, t: t, hub: hubtest.Start(t), client: "oldest", volume: volume, user: 54321,
 		constants: map[string]string{"REPORT_SECONDS": "0.2", "RETRY_SECONDS": "(0, 0)"},
 	}
 }

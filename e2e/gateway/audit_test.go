@@ -23,7 +23,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -56,14 +55,14 @@ type auditReceiver struct {
 func startAuditReceiver(t *testing.T, ns, name string) *auditReceiver {
 	t.Helper()
 	// The address of a Service is one of this machine that Pods can reach.
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
+	service := &corev1.Service{Namespace: ns, Name: name, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
 	create(t, service)
 	socket, err := net.Listen("tcp", net.JoinHostPort(service.Spec.ClusterIP, "0"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	r := &auditReceiver{credential: "Bearer token-of-" + name, spans: map[string]*tracepb.Span{}}
-	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name}, StringData: map[string]string{"Authorization": r.credential}})
+	create(t, &corev1.Secret{Namespace: ns, Name: name, StringData: map[string]string{"Authorization": r.credential}})
 	r.Server = &httptest.Server{Listener: socket, Config: &http.Server{Handler: r, ReadHeaderTimeout: timeout}}
 	r.Start()
 	t.Cleanup(r.Close)
@@ -206,10 +205,10 @@ func TestAuditLogOfAGatewayClass(t *testing.T) {
 
 	stop := modelserver.StartLoad(t.Context(), c, address, "llm")
 	defer stop()
-	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: names.DataPlane(g.Name, ns)}}
+	deployment := &appsv1.Deployment{Namespace: ns, Name: names.DataPlane(g.Name, ns)}
 	awaitRollout(t, deployment)
 	generation := deployment.Generation
-	parameters := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: ns}}
+	parameters := &corev1.ConfigMap{Namespace: controlPlane.Namespace, Name: ns}
 	edit(t, parameters, func(c *corev1.ConfigMap) { c.Data["auditLogOnFailure"] = "Block" })
 	if got := awaitAuditCondition(t, g, `data[auditLogOnFailure]: Invalid value: "Block": must be Drop`); !strings.HasPrefix(got, recording) {
 		t.Errorf("with an invalid parameter, the condition is %q", got)
@@ -260,10 +259,10 @@ func TestAuditLogWithRejectSurvivesMistakesAndMoves(t *testing.T) {
 	address, c := s.waitReady(t), httpClient(g, nil)
 	awaitTwoDataPlanes(t, ns)
 	waitServed(t, c, address, "llm")
-	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: names.DataPlane(g.Name, ns)}}
+	deployment := &appsv1.Deployment{Namespace: ns, Name: names.DataPlane(g.Name, ns)}
 	awaitText(t, "audit-log.json", func(context.Context) string { return kubectl(t, "-n", ns, "describe", "secret", deployment.Name) })
 	setParameters := func(data map[string]string) {
-		edit(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: ns}}, func(c *corev1.ConfigMap) { maps.Copy(c.Data, data) })
+		edit(t, &corev1.ConfigMap{Namespace: controlPlane.Namespace, Name: ns}, func(c *corev1.ConfigMap) { maps.Copy(c.Data, data) })
 	}
 	stop := modelserver.StartLoad(t.Context(), c, address, "llm")
 	defer stop()

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -36,7 +35,7 @@ func TestAutoscalerFollowsRequests(t *testing.T) {
 	}
 	kubectl(t, "apply", "--server-side", "-f", manifest)
 	a := &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: m.Name},
+		Namespace: m.Namespace, Name: m.Name,
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: m.APIVersion, Kind: m.Kind, Name: m.Name},
 			MaxReplicas:    2, TargetRequests: 2, ScaleDownDelay: "1h",

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -27,7 +26,7 @@ func startBucket(t *testing.T, namespace, name, folder string) string {
 	}
 	// The Service only reserves an address of this machine that Pods reach.
 	service := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "bucket"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}},
+		Namespace: namespace, Name: "bucket", Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}},
 	}
 	create(t, service)
 	freePort := func() string {

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -106,7 +105,7 @@ func TestBothNamesAnswerThroughTheLifeOfACanary(t *testing.T) {
 	c.waitForPods(t, 1, 1)
 
 	a := &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: ms.Name},
+		Namespace: ms.Namespace, Name: ms.Name,
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: c.kind, Name: ms.Name},
 			MaxReplicas:    4, TargetRequests: 1, ScaleDownDelay: "1s",

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/pki"
@@ -64,7 +63,7 @@ func TestCertManagerTakesOverTheCA(t *testing.T) {
 	if err := local.StopCertManager(); err != nil {
 		t.Fatal(err)
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: "gangway-gateway-ca"}}
+	secret := &corev1.Secret{Namespace: controlPlane.Namespace, Name: "gangway-gateway-ca"}
 	var aged *x509.Certificate
 	edit(t, secret, func(secret *corev1.Secret) { aged = ageCA(t, secret) })
 	gangwaytesting.Eventually(t, "Gangway renews the CA with the same key", func(ctx context.Context) error {

@@ -23,7 +23,6 @@ import (
 
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -46,7 +45,7 @@ func (f *fleet) acceptsTheClientsOfThePage(t *testing.T) {
 	requiresAgents(t)
 	scripted := &scriptedEngine{}
 	gateway := serveBehindAGateway(t, scripted, clientKey, func(ns string) gangwayv1alpha1.TokenPolicySpec {
-		create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "keys"}, StringData: map[string]string{"alice": clientKey}})
+		create(t, &corev1.Secret{Namespace: ns, Name: "keys", StringData: map[string]string{"alice": clientKey}})
 		return gangwayv1alpha1.TokenPolicySpec{APIKeys: &gangwayv1alpha1.TokenPolicyKeys{Secret: "keys"}}
 	})
 	for heading, want := range map[string]string{

@@ -19,7 +19,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/ptr"
@@ -73,7 +72,7 @@ func (g gangwayBuild) install(b *testing.B) {
 		b.Fatal(err)
 	}
 	kubectl(b, "set", "image", "--namespace="+controlPlane.Namespace, "deployment/"+controlPlane.Name, "*="+g.image)
-	awaitRollout(b, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}})
+	awaitRollout(b, &appsv1.Deployment{Namespace: controlPlane.Namespace, Name: controlPlane.Name})
 }
 
 // newColdModel returns a model that is scaled to zero. Its node has the weights, but vLLM has never run there.

@@ -18,7 +18,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -72,7 +71,7 @@ func (p *proxyPage) installChart(t *testing.T) (rendered string, restore func())
 			flags = d.Spec.Template.Spec.Containers[0].Args
 		}
 	}
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}}
+	d := &appsv1.Deployment{Namespace: controlPlane.Namespace, Name: controlPlane.Name}
 	var before []string
 	edit(t, d, func(d *appsv1.Deployment) {
 		before, d.Spec.Template.Spec.Containers[0].Args = d.Spec.Template.Spec.Containers[0].Args, flags

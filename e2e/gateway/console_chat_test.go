@@ -29,7 +29,7 @@ func TestConsoleChatsWithSmolLM2(t *testing.T) {
 	m.Spec.Replicas = new(int32(1))
 	m.server().Args = []string{"--model", "/model.gguf", "--alias", "llm", "--threads", "1", "--temp", "0"}
 	m.server().Resources, m.server().VolumeMounts = corev1.ResourceRequirements{}, []corev1.VolumeMount{{Name: "model", MountPath: "/model.gguf"}}
-	m.role().EntryTemplate.Spec.Volumes = []corev1.Volume{{Name: "model", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: weights}}}}
+	m.role().EntryTemplate.Spec.Volumes = []corev1.Volume{{Name: "model", HostPath: &corev1.HostPathVolumeSource{Path: weights}}}
 	m.deploy(t)
 	applyIn(t, m.Namespace, keysWithBudget)
 	m.awaitKeys(t)

@@ -150,7 +150,7 @@ func TestConsoleSaysWhatWhySays(t *testing.T) {
 spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: closed}], apiKeys: {secret: missing}}}`)
 	newSleeper(t, closed.gateway, modelServing(t, ns, "asleep", nil))
 	create(t, &corev1.Event{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "markup"}, Type: corev1.EventTypeWarning, Reason: "Markup", Message: markup,
+		Namespace: ns, Name: "markup", Type: corev1.EventTypeWarning, Reason: "Markup", Message: markup,
 		InvolvedObject: corev1.ObjectReference{Kind: "ModelServing", Namespace: ns, Name: "too-large"}, LastTimestamp: metav1.NewTime(time.Now().Add(time.Hour)),
 	})
 	p := openConsole(t, "--namespace="+ns)

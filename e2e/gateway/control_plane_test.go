@@ -53,10 +53,10 @@ func TestNoRequestFailsWhileTheGatewayChanges(t *testing.T) {
 		{"while another route is changed 100 times", false, func(t *testing.T) { changeRoutes(t, g, 100) }},
 		{"while the leader of the control plane is killed", false, killLeader},
 		{"while the control plane is replaced", true, func(t *testing.T) {
-			restart(t, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}})
+			restart(t, &appsv1.Deployment{Namespace: controlPlane.Namespace, Name: controlPlane.Name})
 		}},
 		{"while the data planes are replaced", false, func(t *testing.T) {
-			restart(t, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: g.Name + "-" + gangway}})
+			restart(t, &appsv1.Deployment{Namespace: ns, Name: g.Name + "-" + gangway})
 		}},
 	}
 	for i, tc := range tests {
@@ -108,7 +108,7 @@ func changeRoutes(t *testing.T, g *gatewayv1.Gateway, times int) {
 	t.Helper()
 	host := hostOf(g.Namespace, "redirected")
 	route := &gatewayv1.HTTPRoute{
-		ObjectMeta: metav1.ObjectMeta{Namespace: g.Namespace, Name: "redirected"},
+		Namespace: g.Namespace, Name: "redirected",
 		Spec: gatewayv1.HTTPRouteSpec{
 			CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(g.Name)}}},
 			Hostnames:       []gatewayv1.Hostname{gatewayv1.Hostname(host)},
@@ -117,7 +117,7 @@ func changeRoutes(t *testing.T, g *gatewayv1.Gateway, times int) {
 	}
 	target := func(i int) string { return fmt.Sprintf("target-%d.example.local", i) }
 	redirect := func(i int) *gatewayv1.HTTPRequestRedirectFilter {
-		return &gatewayv1.HTTPRequestRedirectFilter{Hostname: ptr.To(gatewayv1.PreciseHostname(target(i)))}
+		return &gatewayv1.HTTPRequestRedirectFilter{Hostname: new(gatewayv1.PreciseHostname(target(i)))}
 	}
 	route.Spec.Rules[0].Filters[0].RequestRedirect = redirect(0)
 	create(t, route)
@@ -203,7 +203,7 @@ func TestModelsAsBackends(t *testing.T) {
 		host := hostOf(ns, "own-"+name)
 		route := plainRoute(ns, "own-"+name, host)
 		route.Spec.Rules[0].BackendRefs[0].BackendObjectReference = gatewayv1.BackendObjectReference{
-			Group: &group, Kind: ptr.To(gatewayv1.Kind(kind)), Name: gatewayv1.ObjectName(name),
+			Group: &group, Kind: new(gatewayv1.Kind(kind)), Name: gatewayv1.ObjectName(name),
 		}
 		create(t, route)
 		waitServed(t, httpClient(g, nil), hostURL(host), name)

@@ -29,7 +29,7 @@ func TestOnlyTheAllowedPageReadsAModelWithKeys(t *testing.T) {
 		Spec: gangwayv1alpha1.TokenPolicySpec{
 			APIKeys: &gangwayv1alpha1.TokenPolicyKeys{Secret: keys.Name},
 			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{
-				LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayName},
+				Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayName,
 			}},
 		},
 	})

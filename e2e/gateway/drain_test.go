@@ -11,7 +11,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -194,8 +193,8 @@ func TestDrainEndsAtItsLimit(t *testing.T) {
 // classWith creates a GatewayClass of Gangway with parameters.
 func classWith(t *testing.T, name string, values map[string]string) gatewayv1.ObjectName {
 	t.Helper()
-	parameters := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: name}, Data: values}
-	class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.GatewayClassSpec{
+	parameters := &corev1.ConfigMap{Namespace: controlPlane.Namespace, Name: name, Data: values}
+	class := &gatewayv1.GatewayClass{Name: name, Spec: gatewayv1.GatewayClassSpec{
 		ControllerName: names.GatewayController,
 		ParametersRef:  &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: name, Namespace: new(gatewayv1.Namespace(controlPlane.Namespace))},
 	}}

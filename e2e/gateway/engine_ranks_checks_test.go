@@ -17,7 +17,6 @@ import (
 
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -185,7 +184,7 @@ func (r *ranked) keepsChatsOnTheirRanks(t *testing.T) {
 func (r *ranked) setPolicy(t *testing.T, spec gangwayv1alpha1.BackendLBPolicySpec) {
 	target := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.Group(workloadv1alpha1.GroupVersion.Group), Kind: workloadv1alpha1.ModelServingKind, Name: "llm"}
 	spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: target}}
-	policy := &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: r.GetNamespace(), Name: "llm"}, Spec: spec}
+	policy := &gangwayv1alpha1.BackendLBPolicy{Namespace: r.GetNamespace(), Name: "llm", Spec: spec}
 	create(t, policy)
 	t.Cleanup(func() {
 		if err := client.IgnoreNotFound(k8s.Delete(context.Background(), policy)); err != nil {
@@ -368,7 +367,7 @@ func (r *ranked) queuesForEachRank(t *testing.T) {
 func (r *ranked) growsWithItsLoad(t *testing.T) {
 	waitNoReportedRequests(t, r.GetNamespace()) // A new autoscaler takes them at their word.
 	create(t, &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.GetNamespace(), Name: "llm"},
+		Namespace: r.GetNamespace(), Name: "llm",
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{MaxReplicas: 4, ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{
 			APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: workloadv1alpha1.ModelServingKind, Name: "llm",
 		}},

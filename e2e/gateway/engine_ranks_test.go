@@ -99,7 +99,7 @@ func newRanked(t *testing.T, e *realEngine, ranks int, workers int32, modelPath 
 	if modelPath == expertsModel {
 		r.modelDir = writeModel(t, e, "experts")
 		pod.Spec.Containers[0].VolumeMounts = []corev1.VolumeMount{{Name: "model", MountPath: modelPath}}
-		pod.Spec.Volumes = []corev1.Volume{{Name: "model", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: r.modelDir}}}}
+		pod.Spec.Volumes = []corev1.Volume{{Name: "model", HostPath: &corev1.HostPathVolumeSource{Path: r.modelDir}}}
 	}
 	r.model = newModel(t, engine{role: workloadv1alpha1.Role{Name: "server", Replicas: new(int32(1)), EntryTemplate: pod, WorkerReplicas: workers}})
 	r.model.Spec.Replicas, r.model.Spec.Plugins = new(int32(1)), []workloadv1alpha1.PluginSpec{{Name: e.Name}}

@@ -92,7 +92,7 @@ func deploySized(t *testing.T, of *model, flags ...string) *sizedModel {
 			MaxReplicas:    1, // A second server must not be what makes the model fair.
 		}},
 		&corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: "api-keys"}, StringData: map[string]string{"alice": "sk-alice", "bob": "sk-bob"},
+			Namespace: m.Namespace, Name: "api-keys", StringData: map[string]string{"alice": "sk-alice", "bob": "sk-bob"},
 		})
 	m.fleet().deploy(t)
 	kubectl(t, "apply", "--namespace="+m.Namespace, "--filename=config/samples/policies/tokenpolicy.yaml")

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -120,7 +119,7 @@ func (e *realEngine) offerRandomModel(t *testing.T, m *model) {
 	t.Helper()
 	hub := hubtest.Start(t)
 	hub.Push(m.Spec.Weights.Model, hubtest.ReadFiles(t, filepath.Join(e.require(t), realengine.RandomModel)))
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: "hub"}, StringData: map[string]string{"HF_ENDPOINT": hub.URL}}
+	secret := &corev1.Secret{Namespace: m.Namespace, Name: "hub", StringData: map[string]string{"HF_ENDPOINT": hub.URL}}
 	create(t, sharedClaim(m.Namespace, "256Mi"), secret)
 	m.Spec.Weights.SecretName = secret.Name
 	for i := range m.Spec.Template.Roles {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
@@ -43,7 +42,7 @@ func deployParrot(t *testing.T, e *realEngine, flags ...string) *model {
 	})}})
 	m.Spec.Replicas, m.Spec.Plugins = new(int32(1)), []workloadv1alpha1.PluginSpec{{Name: e.Name}}
 	m.role().EntryTemplate.Spec.Volumes = []corev1.Volume{{
-		Name: "parrot", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: writeModel(t, e, "parrot")}},
+		Name: "parrot", HostPath: &corev1.HostPathVolumeSource{Path: writeModel(t, e, "parrot")},
 	}}
 	create(t, m.policy(gangwayv1alpha1.TokenPolicySpec{}))
 	m.fleet().deploy(t)
@@ -54,7 +53,7 @@ func deployParrot(t *testing.T, e *realEngine, flags ...string) *model {
 func (m *model) policy(spec gangwayv1alpha1.TokenPolicySpec) *gangwayv1alpha1.TokenPolicy {
 	route := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "HTTPRoute", Name: gatewayv1.ObjectName(m.Name)}
 	spec.TargetRefs, spec.TokensPerMinute = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: route}}, 10_000_000
-	return &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: m.Name}, Spec: spec}
+	return &gangwayv1alpha1.TokenPolicy{Namespace: m.Namespace, Name: m.Name, Spec: spec}
 }
 
 // writeModel returns the folder of a model with a script in e2e/python. It is written once for each version of that.

@@ -93,7 +93,7 @@ func template(c corev1.Container) workloadv1alpha1.PodTemplateSpec {
 
 func healthProbe() *corev1.Probe {
 	return &corev1.Probe{
-		ProbeHandler:  corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: "/health", Port: intstr.FromString("http")}},
+		HTTPGet:       &corev1.HTTPGetAction{Path: "/health", Port: intstr.FromString("http")},
 		PeriodSeconds: 1, TimeoutSeconds: 10, FailureThreshold: 2,
 	}
 }

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -41,9 +40,9 @@ spec:
 func addProductNode(t *testing.T, name string) {
 	offered := corev1.ResourceList{"cpu": resource.MustParse("32"), "memory": resource.MustParse("256Gi"), "pods": resource.MustParse("110"), "nvidia.com/gpu": resource.MustParse("8")}
 	node := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"type": "kwok", corev1.LabelHostname: name, productLabel: product}},
-		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: productTaint, Effect: corev1.TaintEffectNoSchedule}}},
-		Status:     corev1.NodeStatus{Capacity: offered, Allocatable: offered},
+		Name: name, Labels: map[string]string{"type": "kwok", corev1.LabelHostname: name, productLabel: product},
+		Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: productTaint, Effect: corev1.TaintEffectNoSchedule}}},
+		Status: corev1.NodeStatus{Capacity: offered, Allocatable: offered},
 	}
 	create(t, node)
 	t.Cleanup(func() {

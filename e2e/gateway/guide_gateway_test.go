@@ -79,7 +79,7 @@ func followHTTPS(t *testing.T, g *guide) {
 	g.mustRun(t, fmt.Sprintf("echo '%s' >public.crt", secret.Data[corev1.TLSCertKey]))
 	g.follow(t, "Create the public Gateway")
 	g.mustRun(t, "kubectl wait gateway/public --for=condition=Programmed --timeout=30m")
-	public := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: g.ns, Name: "public"}}
+	public := &gatewayv1.Gateway{Namespace: g.ns, Name: "public"}
 	curl := "curl --cacert public.crt --connect-to ::" + addressOf(public) + ": "
 	g.replace(t, "$ curl ", "$ "+curl)
 	g.follow(t, "Publish the models")

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -75,7 +74,7 @@ func TestModelsOfTheGuideChangeUnderLoad(t *testing.T) {
 	t.Parallel()
 	steady := "--env=" + steadyTokens.Name + "=" + steadyTokens.Value
 	g := newGuideWithoutKeys(t, steady)
-	h := sharedHostOn(t, &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: g.ns, Name: "llm"}})
+	h := sharedHostOn(t, &gatewayv1.Gateway{Namespace: g.ns, Name: "llm"})
 	h.host = "llm." + g.ns + ".internal"
 	h.awaitNames(t, "chat")
 	waitForDataPlanes(t, h.gateway)

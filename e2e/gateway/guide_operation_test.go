@@ -3,8 +3,6 @@ package gateway
 import (
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -30,7 +28,7 @@ func followNodes(t *testing.T, g *guide) {
 	for range 2 {
 		addReservedNode(g.wholeTest, g.ns, nil)
 	}
-	edit(t, &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: g.ns, Name: "chat"}},
+	edit(t, &workloadv1alpha1.ModelServing{Namespace: g.ns, Name: "chat"},
 		func(ms *workloadv1alpha1.ModelServing) { useReservedNodes(ms) })
 	g.mustRun(t, finishRollout)
 	g.awaitOutput(t, "echo Pods: $(kubectl get pods -l modelserving.volcano.sh/name=chat -o name | wc -l)", "Pods: 1\n")

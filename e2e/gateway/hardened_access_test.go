@@ -100,7 +100,7 @@ func accessOutside(isNamespaced map[schema.GroupResource]bool, namespace string)
 	}
 	for _, resource := range privateResources {
 		for _, verb := range []string{"get", "list", "watch"} {
-			want[access{GroupResource: schema.GroupResource{Resource: resource}, verb: verb, namespace: namespace}] = false
+			want[access{Resource: resource, verb: verb, namespace: namespace}] = false
 		}
 	}
 	return want
@@ -112,8 +112,8 @@ func accessOf(t *testing.T, role string) (all []access) {
 	for _, rule := range rulesOf(t, role) {
 		for _, single := range validation.BreakdownRule(rule) {
 			all = append(all, access{
-				GroupResource: schema.GroupResource{Group: strings.Join(single.APIGroups, ""), Resource: strings.Join(single.Resources, "")},
-				verb:          single.Verbs[0], name: strings.Join(append(single.ResourceNames, single.NonResourceURLs...), ""),
+				Group: strings.Join(single.APIGroups, ""), Resource: strings.Join(single.Resources, ""),
+				verb: single.Verbs[0], name: strings.Join(append(single.ResourceNames, single.NonResourceURLs...), ""),
 			})
 		}
 	}

@@ -48,8 +48,8 @@ var webhookChanges = []string{
 
 func testOnlyCABundleChanges(t *testing.T) {
 	manager := clientWith(t, func(cfg *rest.Config) { cfg.Impersonate.UserName = apiaudit.Manager })
-	validating := &admissionregistrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: "gangway-validating"}}
-	mutating := &admissionregistrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: "gangway-mutating"}}
+	validating := &admissionregistrationv1.ValidatingWebhookConfiguration{Name: "gangway-validating"}
+	mutating := &admissionregistrationv1.MutatingWebhookConfiguration{Name: "gangway-mutating"}
 	try := func(configuration client.Object, change string) error {
 		patch, err := yaml.YAMLToJSON([]byte("[" + change + "]"))
 		if err != nil {
@@ -93,8 +93,8 @@ func testNoEscalation(t *testing.T, inside string) {
 		return func() error { return c.Create(t.Context(), o.DeepCopyObject().(client.Object), client.DryRunAll) }
 	}
 	intercepting := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Namespace: inside, Name: "intercepting"},
-		Spec:       corev1.ServiceSpec{ExternalIPs: []string{"192.0.2.1"}, Ports: []corev1.ServicePort{{Port: 443}}},
+		Namespace: inside, Name: "intercepting",
+		Spec: corev1.ServiceSpec{ExternalIPs: []string{"192.0.2.1"}, Ports: []corev1.ServicePort{{Port: 443}}},
 	}
 	own := metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: "other", Annotations: map[string]string{corev1.ServiceAccountNameKey: controlPlane.Name}}
 	for _, user := range []string{apiaudit.Manager, apiaudit.ControlPlane} {

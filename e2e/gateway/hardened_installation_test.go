@@ -42,7 +42,7 @@ type namespacePool struct {
 
 func (p *namespacePool) create(ctx context.Context) error {
 	for range watchedNamespaces {
-		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "gateway-"}}
+		ns := &corev1.Namespace{GenerateName: "gateway-"}
 		if err := k8s.Create(ctx, ns); err != nil {
 			return fmt.Errorf("create a watched namespace: %w", err)
 		}
@@ -59,7 +59,7 @@ func (p *namespacePool) take(t testing.TB, labels map[string]string) string {
 		t.Fatalf("all %d watched namespaces are taken; select fewer tests with -run, or raise watchedNamespaces", len(p.names))
 	}
 	name := p.names[taken-1]
-	edit(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}, func(ns *corev1.Namespace) {
+	edit(t, &corev1.Namespace{Name: name}, func(ns *corev1.Namespace) {
 		for key, value := range labels {
 			metav1.SetMetaDataLabel(&ns.ObjectMeta, key, value)
 		}

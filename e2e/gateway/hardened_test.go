@@ -101,7 +101,7 @@ func testAddAndDeleteNamespace(t *testing.T, inside *tenant) {
 	gangwaytesting.Eventually(t, "the Pods are gone", func(context.Context) error {
 		return gangwaytesting.Equal(0, len(listPods(t, client.InNamespace(later.Namespace))))
 	})
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: later.Namespace}}
+	ns := &corev1.Namespace{Name: later.Namespace}
 	remove(t, ns)
 	gangwaytesting.Eventually(t, "the namespace is gone", func(ctx context.Context) error {
 		if err := k8s.Get(ctx, client.ObjectKeyFromObject(ns), ns); !apierrors.IsNotFound(err) {
@@ -123,7 +123,7 @@ func testAddAndDeleteNamespace(t *testing.T, inside *tenant) {
 }
 
 func controlPlaneDeployment() *appsv1.Deployment {
-	return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}}
+	return &appsv1.Deployment{Namespace: controlPlane.Namespace, Name: controlPlane.Name}
 }
 
 // upgradeChart does what helm upgrade --wait does, and also waits until the old Pods have ended.
@@ -162,7 +162,7 @@ func sharedListener() gatewayv1.Listener {
 
 // testForeignGateway writes the route's status in place of the other implementation.
 func testForeignGateway(t *testing.T, inside, outside string) {
-	class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: outside}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "example.com/other"}}
+	class := &gatewayv1.GatewayClass{Name: outside, Spec: gatewayv1.GatewayClassSpec{ControllerName: "example.com/other"}}
 	g := makeGateway(outside, sharedListener())
 	g.Name, g.Spec.GatewayClassName = "other", gatewayv1.ObjectName(class.Name)
 	s := modelServing(t, inside, "foreign", &ref{namespace: outside, name: g.Name, section: "http", host: hostOf(inside, "foreign")})

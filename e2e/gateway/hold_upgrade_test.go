@@ -42,7 +42,7 @@ func newHalfUpgraded(t *testing.T) *halfUpgraded {
 	template := h.current.DeepCopy()
 	delete(template.Labels, appsv1.DefaultDeploymentUniqueLabelKey) // The ReplicaSet would adopt the Pod, and have one too many.
 	template.Spec.NodeName, template.Spec.Containers[0].Image = "", image
-	h.released = &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: h.Namespace, Name: "released", Labels: template.Labels}, Spec: template.Spec}
+	h.released = &corev1.Pod{Namespace: h.Namespace, Name: "released", Labels: template.Labels, Spec: template.Spec}
 	create(t, h.released)
 	awaitTwoDataPlanes(t, h.Namespace)
 	if err := k8s.Get(t.Context(), client.ObjectKeyFromObject(h.released), h.released); err != nil {

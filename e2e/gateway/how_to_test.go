@@ -12,7 +12,6 @@ import (
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/podmeta"
@@ -79,7 +78,7 @@ func TestThePageOnAnotherGPUType(t *testing.T) {
 	g.hub.Push("Qwen/Qwen3-8B", files)
 	addNodeWith := func(product, mebibytes string) string {
 		name := addReservedNode(t, g.ns, corev1.ResourceList{gpu: resource.MustParse("2")})
-		edit(t, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}, func(n *corev1.Node) {
+		edit(t, &corev1.Node{Name: name}, func(n *corev1.Node) {
 			n.Labels["nvidia.com/gpu.product"], n.Labels["nvidia.com/gpu.memory"] = product, mebibytes
 		})
 		return name

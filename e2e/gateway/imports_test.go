@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
 
@@ -34,8 +33,8 @@ func TestServiceImportIsServed(t *testing.T) {
 	kubectl(t, "apply", "--filename="+filepath.Join(strings.TrimSpace(string(module)), "config/crd"))
 	gangwaytesting.Eventually(t, "ServiceImports are served", func(ctx context.Context) error {
 		return k8s.Create(ctx, &mcsv1alpha1.ServiceImport{
-			ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "remote"},
-			Spec:       mcsv1alpha1.ServiceImportSpec{Type: mcsv1alpha1.Headless, Ports: []mcsv1alpha1.ServicePort{{Port: 8000}}},
+			Namespace: ns, Name: "remote",
+			Spec: mcsv1alpha1.ServiceImportSpec{Type: mcsv1alpha1.Headless, Ports: []mcsv1alpha1.ServicePort{{Port: 8000}}},
 		})
 	})
 	waitServed(t, httpClient(g, nil), hostURL(host), "plain")

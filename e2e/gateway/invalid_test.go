@@ -30,9 +30,9 @@ func TestMistakesAreContained(t *testing.T) {
 	stop := modelserver.StartLoad(t.Context(), httpClient(g, nil), address, "llm")
 
 	create(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "malformed"},
-		Type:       corev1.SecretTypeTLS,
-		Data:       map[string][]byte{corev1.TLSCertKey: []byte("no certificate"), corev1.TLSPrivateKeyKey: []byte("no key")},
+		Namespace: ns, Name: "malformed",
+		Type: corev1.SecretTypeTLS,
+		Data: map[string][]byte{corev1.TLSCertKey: []byte("no certificate"), corev1.TLSPrivateKeyKey: []byte("no key")},
 	})
 	https := func(name gatewayv1.SectionName, port gatewayv1.PortNumber, secret gatewayv1.ObjectName) gatewayv1.Listener {
 		return gatewayv1.Listener{Name: name, Port: port, Protocol: gatewayv1.HTTPSProtocolType, TLS: &gatewayv1.ListenerTLSConfig{
@@ -69,9 +69,8 @@ func TestMistakesAreContained(t *testing.T) {
 	}
 
 	backend := func(namespace *gatewayv1.Namespace) []gatewayv1.HTTPBackendRef {
-		return []gatewayv1.HTTPBackendRef{{BackendRef: gatewayv1.BackendRef{BackendObjectReference: gatewayv1.BackendObjectReference{
-			Namespace: namespace, Name: "missing", Port: ptr.To[gatewayv1.PortNumber](80),
-		}}}}
+		return []gatewayv1.HTTPBackendRef{{
+			Namespace: namespace, Name: "missing", Port: ptr.To[gatewayv1.PortNumber](80)}}
 	}
 	for name, tc := range map[string]struct {
 		rule              gatewayv1.HTTPRouteRule
@@ -82,7 +81,7 @@ func TestMistakesAreContained(t *testing.T) {
 			string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteReasonBackendNotFound),
 		},
 		"backend-not-granted": {
-			gatewayv1.HTTPRouteRule{BackendRefs: backend(ptr.To(gatewayv1.Namespace(other)))},
+			gatewayv1.HTTPRouteRule{BackendRefs: backend(new(gatewayv1.Namespace(other)))},
 			string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteReasonRefNotPermitted),
 		},
 		"regular-expression": {
@@ -93,7 +92,7 @@ func TestMistakesAreContained(t *testing.T) {
 		},
 	} {
 		route := &gatewayv1.HTTPRoute{
-			ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name},
+			Namespace: ns, Name: name,
 			Spec: gatewayv1.HTTPRouteSpec{
 				CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(g.Name)}}},
 				Hostnames:       []gatewayv1.Hostname{gatewayv1.Hostname(hostOf(ns, name))},

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -211,9 +210,9 @@ func addReservedNode(t testing.TB, namespace string, resources corev1.ResourceLi
 	maps.Copy(first.Status.Allocatable, resources)
 	name := namespace + "-" + rand.String(5)
 	n := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{reservedFor: namespace, corev1.LabelHostname: name}},
-		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: reservedFor, Effect: corev1.TaintEffectNoSchedule}}},
-		Status:     corev1.NodeStatus{Capacity: first.Status.Capacity, Allocatable: first.Status.Allocatable},
+		Name: name, Labels: map[string]string{reservedFor: namespace, corev1.LabelHostname: name},
+		Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: reservedFor, Effect: corev1.TaintEffectNoSchedule}}},
+		Status: corev1.NodeStatus{Capacity: first.Status.Capacity, Allocatable: first.Status.Allocatable},
 	}
 	create(t, n)
 	t.Cleanup(func() {

@@ -12,7 +12,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -34,10 +33,10 @@ func newQueuedGateway(t *testing.T, q *team) *queuedGateway {
 	kubectl(t, "patch", "resourceflavor", q.namespace, "--type=merge", `--patch={"spec": {"nodeLabels": null, "tolerations": null}}`)
 	g := &queuedGateway{team: q, gateway: makeGateway(q.namespace, listener(nil))}
 	g.parameters = &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "parameters"}, Data: map[string]string{"replicas": "1", "preStop": "1s"},
+		Namespace: q.namespace, Name: "parameters", Data: map[string]string{"replicas": "1", "preStop": "1s"},
 	}
 	g.gateway.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: g.parameters.Name}}
-	g.deployment = &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: names.DataPlane(gatewayName, *implementation)}}
+	g.deployment = &appsv1.Deployment{Namespace: q.namespace, Name: names.DataPlane(gatewayName, *implementation)}
 	create(t, g.parameters)
 	return g
 }

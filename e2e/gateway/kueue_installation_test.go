@@ -136,8 +136,8 @@ func (q *team) waitWebhookGates(t *testing.T, want bool) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "Kueue's webhook", func(ctx context.Context) error {
 		probe := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "probe", Labels: map[string]string{queueLabel: localQueue}},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: gangwaytesting.DefaultImage}}},
+			Namespace: q.namespace, Name: "probe", Labels: map[string]string{queueLabel: localQueue},
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: gangwaytesting.DefaultImage}}},
 		}
 		return errors.Join(k8s.Create(ctx, probe, client.DryRunAll), gangwaytesting.Equal(want, isGated(*probe)))
 	})
@@ -150,8 +150,8 @@ func TestKueueWebhookBeforeGangways(t *testing.T) {
 	inNamespace := func(operator metav1.LabelSelectorOperator) metav1.LabelSelectorRequirement {
 		return metav1.LabelSelectorRequirement{Key: corev1.LabelMetadataName, Operator: operator, Values: []string{q.namespace}}
 	}
-	early := &admissionregistrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: "a-kueue-" + q.namespace}}
-	original := &admissionregistrationv1.MutatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: "kueue-mutating-webhook-configuration"}}
+	early := &admissionregistrationv1.MutatingWebhookConfiguration{Name: "a-kueue-" + q.namespace}
+	original := &admissionregistrationv1.MutatingWebhookConfiguration{Name: "kueue-mutating-webhook-configuration"}
 	edit(t, original, func(c *admissionregistrationv1.MutatingWebhookConfiguration) {
 		hook := &c.Webhooks[slices.IndexFunc(c.Webhooks, func(w admissionregistrationv1.MutatingWebhook) bool { return w.Name == "mpod.kb.io" })]
 		early.Webhooks = append(early.Webhooks, *hook.DeepCopy())
@@ -216,7 +216,7 @@ func TestKueueAdmissionExplainsMistakes(t *testing.T) {
 func (q *team) newModelWithWeights(t *testing.T, kind string) *service {
 	t.Helper()
 	ns := &weightsNamespace{name: q.namespace, gateway: makeGateway(q.namespace)}
-	create(t, sharedClaim(q.namespace, "8Mi"), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "hub"}})
+	create(t, sharedClaim(q.namespace, "8Mi"), &corev1.Secret{Namespace: q.namespace, Name: "hub"})
 	s := ns.newModel(t, kind, simulatedimages.MockEngine, 1).service
 	s.SetLabels(map[string]string{queueLabel: localQueue})
 	switch o := s.Object.(type) {

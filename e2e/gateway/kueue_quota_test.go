@@ -99,8 +99,8 @@ func TestKueuePreemptsAModelWhosePodsCannotBeRecreated(t *testing.T) {
 	q := newParallelTeam(t, 2)
 	q.newModel("llm", 1).start(t)
 	quota := &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "gpus"},
-		Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: resource.MustParse("0")}},
+		Namespace: q.namespace, Name: "gpus",
+		Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: resource.MustParse("0")}},
 	}
 	create(t, quota)
 	gangwaytesting.Eventually(t, "the ResourceQuota is enforced", func(ctx context.Context) error {
@@ -317,7 +317,7 @@ func TestKueueLeavesNothingBehind(t *testing.T) {
 		t.Run(state+"/the namespace", func(t *testing.T) {
 			q := newParallelTeam(t, 2)
 			reach(t, q)
-			remove(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: q.namespace}})
+			remove(t, &corev1.Namespace{Name: q.namespace})
 			q.waitEmpty(t)
 			q.waitUsage(t, 0, 0)
 		})

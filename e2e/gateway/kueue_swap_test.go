@@ -104,7 +104,7 @@ func TestKueueSwapsModelsWhateverTheQueuesPolicy(t *testing.T) {
 		// The ResourceQuota rejects the second model's Pods, so Kueue cannot give a verdict on them.
 		{"ResourceQuota", 2, func(t *testing.T, q *team) string {
 			hard := corev1.ResourceList{"requests." + gpu: *resource.NewQuantity(gpusPerNode, resource.DecimalSI)}
-			create(t, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: "gpus"}, Spec: corev1.ResourceQuotaSpec{Hard: hard}})
+			create(t, &corev1.ResourceQuota{Namespace: q.namespace, Name: "gpus", Spec: corev1.ResourceQuotaSpec{Hard: hard}})
 			return inQueue
 		}},
 		{"topology", 1, func(t *testing.T, q *team) string {

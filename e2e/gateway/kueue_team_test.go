@@ -328,7 +328,7 @@ func (q *team) newModel(name string, groups int32) *model {
 	pod := template(corev1.Container{Name: "server", Image: gangwaytesting.DefaultImage, Resources: oneGPU()})
 	role := workloadv1alpha1.Role{Name: "serve", Replicas: new(int32(1)), EntryTemplate: pod, WorkerReplicas: 1, WorkerTemplate: pod.DeepCopy()}
 	return &model{ModelServing: &workloadv1alpha1.ModelServing{
-		ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: name, Labels: map[string]string{queueLabel: localQueue}},
+		Namespace: q.namespace, Name: name, Labels: map[string]string{queueLabel: localQueue},
 		Spec: workloadv1alpha1.ModelServingSpec{
 			SchedulerName: corev1.DefaultSchedulerName,
 			Replicas:      &groups,
@@ -381,7 +381,7 @@ func (q *team) waitAvailable(t *testing.T, s *service, replicas int) {
 func (q *team) submitJob(t *testing.T, name string, gpus int64, urgent bool) *batchv1.Job {
 	t.Helper()
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: q.namespace, Name: name, Labels: map[string]string{queueLabel: localQueue}},
+		Namespace: q.namespace, Name: name, Labels: map[string]string{queueLabel: localQueue},
 		Spec: batchv1.JobSpec{Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 			RestartPolicy: corev1.RestartPolicyNever,
 			Containers: []corev1.Container{{

@@ -50,7 +50,7 @@ func TestGatewayInAnotherNamespace(t *testing.T) {
 		s.waitNotRouted(t, workloadv1alpha1.ReasonNotAllowedByListener)
 		waitNotFound(t, g, host)
 
-		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: ns}}
+		namespace := &corev1.Namespace{Name: ns}
 		edit(t, namespace, func(n *corev1.Namespace) { metav1.SetMetaDataLabel(&n.ObjectMeta, "llm", "yes") })
 		waitServed(t, httpClient(g, nil), s.waitReady(t), "llm")
 	})
@@ -140,8 +140,8 @@ func certificate(t *testing.T, namespace, host string) (*corev1.Secret, *x509.Ce
 		t.Fatal("the certificate cannot be parsed")
 	}
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "tls"},
-		Type:       corev1.SecretTypeTLS,
+		Namespace: namespace, Name: "tls",
+		Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{
 			corev1.TLSCertKey:       certPEM,
 			corev1.TLSPrivateKeyKey: pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: keyDER}),

@@ -5,7 +5,6 @@ import (
 	"sync"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -20,8 +19,8 @@ func TestLlamaCppSampleAnswersRequestsWithoutAPause(t *testing.T) {
 	ns := namespace(t, nil)
 	kubectl(t, "apply", "--namespace="+ns, "--filename=config/samples/llama-cpp")
 	m := &model{
-		ModelServing: &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "chat"}},
-		gateway:      &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"}},
+		ModelServing: &workloadv1alpha1.ModelServing{Namespace: ns, Name: "chat"},
+		gateway:      &gatewayv1.Gateway{Namespace: ns, Name: "llm"},
 	}
 	m.waitServed(t)
 	if log := kubectl(t, "logs", "--namespace="+ns, m.servers(t)[0]); !strings.Contains(log, ".gguf") {

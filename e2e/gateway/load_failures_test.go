@@ -14,7 +14,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -103,7 +102,7 @@ func newFullModel(t *testing.T) *fullModel {
 	m := &fullModel{model: newModel(t, withWorker(time.Second))}
 	m.Spec.Replicas, m.Spec.GatewayRef.DrainSeconds = new(int32(1)), new(int32(1))
 	m.deploy(t)
-	m.autoscaler = &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: m.Name}}
+	m.autoscaler = &gangwayv1alpha1.ModelAutoscaler{Namespace: m.Namespace, Name: m.Name}
 	manifest := filepath.Join(t.TempDir(), "policies.yaml")
 	err := os.WriteFile(manifest, fmt.Appendf(nil, `
 apiVersion: gangway.dev/v1alpha1

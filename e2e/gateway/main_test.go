@@ -133,8 +133,8 @@ func run(m *testing.M) (code int, err error) {
 
 	if options.Traefik {
 		class := &gatewayv1.GatewayClass{
-			ObjectMeta: metav1.ObjectMeta{Name: traefik},
-			Spec:       gatewayv1.GatewayClassSpec{ControllerName: node.TraefikController},
+			Name: traefik,
+			Spec: gatewayv1.GatewayClassSpec{ControllerName: node.TraefikController},
 		}
 		if err := client.IgnoreAlreadyExists(k8s.Create(ctx, class)); err != nil {
 			return 1, fmt.Errorf("create GatewayClass %q: %w", traefik, err)
@@ -184,7 +184,7 @@ func namespace(t testing.TB, labels map[string]string) string {
 	if *hardened {
 		return watched.take(t, labels)
 	}
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "gateway-", Labels: labels}}
+	ns := &corev1.Namespace{GenerateName: "gateway-", Labels: labels}
 	if err := k8s.Create(t.Context(), ns); err != nil {
 		t.Fatalf("create a namespace: %v", err)
 	}

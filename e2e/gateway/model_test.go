@@ -38,7 +38,7 @@ func newModel(t *testing.T, e engine) *model {
 	requiresGangway(t)
 	ns := namespace(t, nil)
 	return &model{engine: e, gateway: makeGateway(ns, listener(nil)), ModelServing: &workloadv1alpha1.ModelServing{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"},
+		Namespace: ns, Name: "llm",
 		Spec: workloadv1alpha1.ModelServingSpec{
 			Replicas:   new(int32(3)),
 			GatewayRef: &workloadv1alpha1.GatewayReference{Name: gatewayName, SectionName: "http", Host: hostOf(ns, "llm"), DrainSeconds: new(drainSeconds)},

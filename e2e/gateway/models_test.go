@@ -10,7 +10,6 @@ import (
 
 	"github.com/openai/openai-go/v3"
 	"github.com/openai/openai-go/v3/option"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -28,7 +27,7 @@ func TestModelsOfTheSampleShareOneURL(t *testing.T) {
 	kubectl(t, "-n", ns, "wait", "--for=jsonpath={.spec.rules[0].timeouts.request}=600s", "httproute/gemma", "--timeout=1m")
 
 	// Each request has a new connection, so that the data planes take turns.
-	connections := httpClient(&gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"}}, nil)
+	connections := httpClient(&gatewayv1.Gateway{Namespace: ns, Name: "llm"}, nil)
 	api := openai.NewClient(option.WithBaseURL("http://models.example.local/v1"), option.WithHTTPClient(connections))
 	conversations := 0
 	for _, name := range []string{"gemma", "qwen"} {
@@ -75,7 +74,7 @@ func TestAnAliasMovesWhileClientsUseIt(t *testing.T) {
 	}
 	before := pods()
 
-	connections := httpClient(&gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"}}, nil)
+	connections := httpClient(&gatewayv1.Gateway{Namespace: ns, Name: "llm"}, nil)
 	api := openai.NewClient(option.WithBaseURL("http://models.example.local/v1"), option.WithHTTPClient(connections), option.WithMaxRetries(0))
 	chat := func(ctx context.Context) error {
 		stream := api.Chat.Completions.NewStreaming(ctx, openai.ChatCompletionNewParams{

@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -27,7 +26,7 @@ func TestVLLMImageRunsJobs(t *testing.T) {
 	t.Parallel()
 	requiresVLLM(t)
 	ns := namespace(t, nil)
-	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "keys"}, StringData: map[string]string{"A": "a"}})
+	create(t, &corev1.Secret{Namespace: ns, Name: "keys", StringData: map[string]string{"A": "a"}})
 	for name, tc := range map[string]struct{ pod, want, wantLog string }{
 		"the client of Hugging Face": {
 			pod:  `containers: [{command: [python3, -c, 'from huggingface_hub import constants; print(constants.HF_HUB_OFFLINE)']}]`,
@@ -103,7 +102,7 @@ containers: [{command: [find, /v, /tmp, -type, f], volumeMounts: *v}]`,
 func TestVLLMImageInitializesAServer(t *testing.T) {
 	t.Parallel()
 	requiresVLLM(t)
-	p := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace(t, nil), Name: "llm"}, Spec: podSpec(t, `
+	p := &corev1.Pod{Namespace: namespace(t, nil), Name: "llm", Spec: podSpec(t, `
 volumes: [{name: v}]
 initContainers: [{command: [sh, -c, '! mkdir /v/once'], volumeMounts: [{name: v, mountPath: /v}]}]`)}
 	p.Spec.Containers = []corev1.Container{vllm("llm")}
@@ -157,7 +156,7 @@ func TestVLLMImageSharesAClaim(t *testing.T) {
 // sharedClaim returns a claim of the default StorageClass that all nodes can write.
 func sharedClaim(namespace, size string) *corev1.PersistentVolumeClaim {
 	return &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "models"},
+		Namespace: namespace, Name: "models",
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(size)}},
@@ -208,7 +207,7 @@ func podSpec(t *testing.T, manifest string) (spec corev1.PodSpec) {
 // runJob creates a Job with one Pod, and waits until stateOfJob is want. It returns the logs of all containers.
 func runJob(t *testing.T, namespace, pod, want string) (log string) {
 	t.Helper()
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "job-"}}
+	job := &batchv1.Job{Namespace: namespace, GenerateName: "job-"}
 	job.Spec.Template.Spec = podSpec(t, pod)
 	if job.Spec.Template.Spec.RestartPolicy == "" {
 		job.Spec.Template.Spec.RestartPolicy, job.Spec.BackoffLimit = corev1.RestartPolicyNever, new(int32(0))

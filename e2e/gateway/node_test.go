@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
@@ -36,8 +35,8 @@ func TestNodeActsAsAKubelet(t *testing.T) {
 			// The grace period ends it.
 			c.Lifecycle = &corev1.Lifecycle{PreStop: &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: 3600}}}
 			p := &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: corev1.NamespaceDefault, GenerateName: "llm-", Finalizers: []string{"test.gangway.dev/read-status"}},
-				Spec:       corev1.PodSpec{Containers: []corev1.Container{c}, TerminationGracePeriodSeconds: new(int64(3600))},
+				Namespace: corev1.NamespaceDefault, GenerateName: "llm-", Finalizers: []string{"test.gangway.dev/read-status"},
+				Spec: corev1.PodSpec{Containers: []corev1.Container{c}, TerminationGracePeriodSeconds: new(int64(3600))},
 			}
 			wait := func(want state) {
 				t.Helper()
@@ -76,8 +75,8 @@ func TestNodeWaitsForImagesAndReadinessGates(t *testing.T) {
 	image := c.Image
 	c.Image = "registry.example.com/no-such:v1"
 	p := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: corev1.NamespaceDefault, GenerateName: "llm-"},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{c}, ReadinessGates: []corev1.PodReadinessGate{{ConditionType: "example.com/gate"}}},
+		Namespace: corev1.NamespaceDefault, GenerateName: "llm-",
+		Spec: corev1.PodSpec{Containers: []corev1.Container{c}, ReadinessGates: []corev1.PodReadinessGate{{ConditionType: "example.com/gate"}}},
 	}
 	wait := func(want string) {
 		t.Helper()

@@ -62,8 +62,8 @@ func TestModelFallsBackToTheAIServiceOfTheSample(t *testing.T) {
 	}
 	m.gateway.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "llm"}}
 	create(t, &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"},
-		Data:       map[string]string{"replicas": "1", "allowedPrivateRanges": cluster.ServiceCIDR},
+		Namespace: ns, Name: "llm",
+		Data: map[string]string{"replicas": "1", "allowedPrivateRanges": cluster.ServiceCIDR},
 	}, m.gateway, m.ModelServing)
 	patch := func(spec string) {
 		kubectl(t, "-n", ns, "patch", "aiservice/claude", "--type=merge", "--patch=spec: "+spec)
@@ -83,7 +83,7 @@ func TestModelFallsBackToTheAIServiceOfTheSample(t *testing.T) {
 	// The Secret never allows the endpoint of the sample.
 	kubectl(t, "-n", ns, "apply", "--filename=config/samples/ai-service")
 	patch(`{endpoint: "https://` + host + `:8080", caConfigMap: provider}`)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "anthropic"}, Data: map[string][]byte{"apiKey": []byte("sk-expired")}}
+	secret := &corev1.Secret{Namespace: ns, Name: "anthropic", Data: map[string][]byte{"apiKey": []byte("sk-expired")}}
 	create(t, secret)
 	wantStatus("is missing the label gangway.dev/ai-service")
 	wantAnswer("chat", "served by chat-0")

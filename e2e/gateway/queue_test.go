@@ -15,7 +15,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
@@ -32,7 +31,7 @@ func TestQueueWithLlamaCpp(t *testing.T) {
 	server.Args[slices.Index(server.Args, "--parallel")+1] = "4"
 	server.Resources.Limits[corev1.ResourceCPU] = resource.MustParse("100m")
 	create(t, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: g.Namespace, Name: "api-keys"}, StringData: map[string]string{"alice": "sk-alice", "bob": "sk-bob"},
+		Namespace: g.Namespace, Name: "api-keys", StringData: map[string]string{"alice": "sk-alice", "bob": "sk-bob"},
 	})
 	g.deploy(t)
 	g.api = openai.NewClient(option.WithBaseURL(g.Status.Address+"/v1"), option.WithHTTPClient(patientClient(g)), option.WithMaxRetries(0))

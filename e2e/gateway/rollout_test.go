@@ -89,11 +89,11 @@ func threeGroups(namespace string, maxUnavailable int) (*service, *workloadv1alp
 	entry.Env = []corev1.EnvVar{{Name: modelserver.EnvStartDelay, Value: "1s"}}
 	entry.Lifecycle = &corev1.Lifecycle{PreStop: &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: 2}}}
 	ms := &workloadv1alpha1.ModelServing{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "llm"},
+		Namespace: namespace, Name: "llm",
 		Spec: workloadv1alpha1.ModelServingSpec{
 			Replicas: ptr.To[int32](3),
 			RolloutStrategy: &workloadv1alpha1.RolloutStrategy{
-				RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{MaxUnavailable: ptr.To(intstr.FromInt(maxUnavailable))},
+				RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{MaxUnavailable: new(intstr.FromInt(maxUnavailable))},
 			},
 			GatewayRef: &workloadv1alpha1.GatewayReference{Name: gatewayName, SectionName: "http", Host: hostOf(namespace, "llm")},
 			Template: workloadv1alpha1.ServingGroup{Roles: []workloadv1alpha1.Role{{

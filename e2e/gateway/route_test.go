@@ -23,8 +23,8 @@ const gatewayName = "llm-gateway"
 
 func makeGateway(namespace string, listeners ...gatewayv1.Listener) *gatewayv1.Gateway {
 	return &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: gatewayName},
-		Spec:       gatewayv1.GatewaySpec{GatewayClassName: gatewayv1.ObjectName(*implementation), Listeners: listeners},
+		Namespace: namespace, Name: gatewayName,
+		Spec: gatewayv1.GatewaySpec{GatewayClassName: gatewayv1.ObjectName(*implementation), Listeners: listeners},
 	}
 }
 
@@ -49,7 +49,7 @@ func plainServer(t testing.TB, namespace string) {
 	labels := map[string]string{"app": "plain"}
 	create(t,
 		&appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plain"},
+			Namespace: namespace, Name: "plain",
 			Spec: appsv1.DeploymentSpec{
 				Selector: &metav1.LabelSelector{MatchLabels: labels},
 				Template: corev1.PodTemplateSpec{
@@ -59,8 +59,8 @@ func plainServer(t testing.TB, namespace string) {
 			},
 		},
 		&corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plain"},
-			Spec:       corev1.ServiceSpec{Selector: labels, Ports: []corev1.ServicePort{{Port: 8000}}},
+			Namespace: namespace, Name: "plain",
+			Spec: corev1.ServiceSpec{Selector: labels, Ports: []corev1.ServicePort{{Port: 8000}}},
 		},
 	)
 }
@@ -68,13 +68,12 @@ func plainServer(t testing.TB, namespace string) {
 // plainRoute returns an HTTPRoute to plainServer.
 func plainRoute(namespace, name, host string) *gatewayv1.HTTPRoute {
 	return &gatewayv1.HTTPRoute{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: gatewayv1.HTTPRouteSpec{
 			CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: gatewayName}}},
 			Hostnames:       []gatewayv1.Hostname{gatewayv1.Hostname(host)},
-			Rules: []gatewayv1.HTTPRouteRule{{BackendRefs: []gatewayv1.HTTPBackendRef{{BackendRef: gatewayv1.BackendRef{
-				BackendObjectReference: gatewayv1.BackendObjectReference{Name: "plain", Port: ptr.To[gatewayv1.PortNumber](8000)},
-			}}}}},
+			Rules: []gatewayv1.HTTPRouteRule{{BackendRefs: []gatewayv1.HTTPBackendRef{{
+				Name: "plain", Port: ptr.To[gatewayv1.PortNumber](8000)}}}},
 		},
 	}
 }
@@ -271,7 +270,7 @@ func TestRouteRestoredAfterEditAndDeletion(t *testing.T) {
 		create(t, g, s.Object)
 		waitServed(t, httpClient(g, nil), s.waitReady(t), "llm")
 
-		route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: s.GetName()}}
+		route := &gatewayv1.HTTPRoute{Namespace: ns, Name: s.GetName()}
 		before := route.DeepCopy()
 		if err := k8s.Get(t.Context(), client.ObjectKeyFromObject(before), before); err != nil {
 			t.Fatal(err)

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -173,9 +172,9 @@ func TestFineTuneInAnImage(t *testing.T) {
 	base := hubtest.Start(t)
 	base.Push("org/base", hubtest.Files{"model.safetensors": make([]byte, 1000), "config.json": []byte(`{"architectures": ["LlamaForCausalLM"]}`)})
 	n := newNewcomer(t, base.URL)
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: n.namespace, Name: "probe"}, Spec: corev1.PodSpec{
+	pod := &corev1.Pod{Namespace: n.namespace, Name: "probe", Spec: corev1.PodSpec{
 		Containers: []corev1.Container{{Name: "probe", Image: fakeEngineImage}},
-		Volumes:    []corev1.Volume{{Name: "image", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: fakeEngineImage}}}},
+		Volumes:    []corev1.Volume{{Name: "image", Image: &corev1.ImageVolumeSource{Reference: fakeEngineImage}}},
 	}}
 	gangwaytesting.Eventually(t, "the namespace admits Pods", func(ctx context.Context) error { return k8s.Create(ctx, pod, client.DryRunAll) })
 	hasImageVolumes := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Image != nil })

@@ -18,7 +18,6 @@ import (
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
@@ -39,15 +38,15 @@ func newNewcomer(t *testing.T, hub string) *newcomer {
 	t.Helper()
 	requiresGangway(t) // No other Gateway enforces the TokenPolicy.
 	ns := namespace(t, nil)
-	g, policy := makeGateway(ns, listener(nil)), &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "clients"}}
+	g, policy := makeGateway(ns, listener(nil)), &gangwayv1alpha1.TokenPolicy{Namespace: ns, Name: "clients"}
 	spec := fmt.Sprintf("{targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: %s}], apiKeys: {secret: keys}}", gatewayName)
 	if err := yaml.UnmarshalStrict([]byte(spec), &policy.Spec); err != nil {
 		t.Fatal(err)
 	}
 	const key = "sk-the-key-of-the-test"
 	create(t, g, policy,
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "keys"}, StringData: map[string]string{"alice": key}},
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "hub"}, StringData: map[string]string{"HF_ENDPOINT": hub}})
+		&corev1.Secret{Namespace: ns, Name: "keys", StringData: map[string]string{"alice": key}},
+		&corev1.Secret{Namespace: ns, Name: "hub", StringData: map[string]string{"HF_ENDPOINT": hub}})
 	gangwaytesting.Eventually(t, "the Gateway has an address", func(context.Context) error { return gangwaytesting.Equal(true, addressOf(g) != "") })
 	return &newcomer{ns, append(os.Environ(), "KUBECONFIG="+local.Kubeconfig(), "HF_ENDPOINT="+hub, "API_KEY="+key, "KEY="+key,
 		"HF_TOKEN=", "HUGGING_FACE_HUB_TOKEN=", "HF_TOKEN_PATH="+os.DevNull)}

@@ -59,7 +59,7 @@ func vllm(model string) corev1.Container {
 func modelServing(_ *testing.T, namespace, name string, r *ref) *service {
 	idle := corev1.PodSpec{Containers: []corev1.Container{{Name: "worker", Image: "registry.example.com/worker:v1"}}}
 	ms := &workloadv1alpha1.ModelServing{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: workloadv1alpha1.ModelServingSpec{
 			Replicas: ptr.To[int32](1),
 			Template: workloadv1alpha1.ServingGroup{Roles: []workloadv1alpha1.Role{
@@ -98,7 +98,7 @@ func modelServing(_ *testing.T, namespace, name string, r *ref) *service {
 func createClaim(t *testing.T, namespace, name, dir string) {
 	t.Helper()
 	volume := &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace + "-" + name},
+		Name: namespace + "-" + name,
 		Spec: corev1.PersistentVolumeSpec{
 			AccessModes:            []corev1.PersistentVolumeAccessMode{corev1.ReadOnlyMany},
 			Capacity:               corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")},
@@ -106,10 +106,10 @@ func createClaim(t *testing.T, namespace, name, dir string) {
 		},
 	}
 	claim := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes:      volume.Spec.AccessModes,
-			StorageClassName: ptr.To(""),
+			StorageClassName: new(""),
 			VolumeName:       volume.Name,
 			Resources:        corev1.VolumeResourceRequirements{Requests: volume.Spec.Capacity},
 		},
@@ -127,7 +127,7 @@ func vllmService(t *testing.T, namespace, name string, r *ref) *service {
 	t.Helper()
 	createClaim(t, namespace, name, "/data/models")
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image:     "registry.example.com/vllm-openai:v1",
 			ModelPath: "/data/models/" + name,

@@ -13,7 +13,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
@@ -76,7 +75,7 @@ func (h sharedHost) modelWith(t *testing.T, role workloadv1alpha1.Role, name, fi
 		t.Fatal(err)
 	}
 	return &model{gateway: h.gateway, ModelServing: &workloadv1alpha1.ModelServing{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.ns, Name: name},
+		Namespace: h.ns, Name: name,
 		Spec: workloadv1alpha1.ModelServingSpec{
 			Replicas: new(int32(1)), GatewayRef: ref, Template: workloadv1alpha1.ServingGroup{Roles: []workloadv1alpha1.Role{role}},
 		},
@@ -147,8 +146,8 @@ func (h sharedHost) send(ctx context.Context, plane, path string, body members) 
 	defer response.Body.Close() //nolint:errcheck // Read only.
 	content, err := io.ReadAll(response.Body)
 	return reply{
-		Response: modelserver.Response{Code: response.StatusCode, ServedBy: response.Header.Get(modelserver.ServedByHeader), Body: content},
-		model:    response.Header.Get(modelrouting.RespondingModelHeader), err: err,
+		Code: response.StatusCode, ServedBy: response.Header.Get(modelserver.ServedByHeader), Body: content,
+		model: response.Header.Get(modelrouting.RespondingModelHeader), err: err,
 	}
 }
 
@@ -221,7 +220,7 @@ func (h sharedHost) keepAsking(t *testing.T, name string, check func(reply) erro
 // requireKeys gives the Gateway a policy with a key for each client, and with more fields in YAML.
 func (h sharedHost) requireKeys(t *testing.T, fields string, clients ...string) {
 	t.Helper()
-	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.ns, Name: "api-keys"}, StringData: map[string]string{}}
+	keys := &corev1.Secret{Namespace: h.ns, Name: "api-keys", StringData: map[string]string{}}
 	for _, name := range clients {
 		keys.StringData[name] = "sk-" + name
 	}

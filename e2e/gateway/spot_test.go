@@ -72,7 +72,7 @@ func TestSpotNoticeFailsNoRequest(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			m, s, pod := deployOnSpotNodes(t, 45*time.Second)
-			node, notice := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}, time.Now()
+			node, notice := &corev1.Node{Name: pod.Spec.NodeName}, time.Now()
 			edit(t, node, announce)
 			if !node.Spec.Unschedulable {
 				m.wantStandIn(t, notice)
@@ -94,7 +94,7 @@ func TestReplicaOnATerminatingNodeGetsNoNewRequests(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	m, s, pod := deployOnSpotNodes(t, 4*time.Second)
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}
+	node := &corev1.Node{Name: pod.Spec.NodeName}
 	taint := corev1.Taint{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}
 	edit(t, node, func(n *corev1.Node) { n.Spec.Taints = append(n.Spec.Taints, taint) })
 	s.waitOpenOn(t, "llm-2-serve-0-0")

@@ -40,7 +40,7 @@ func TestAnIdleModelYieldsItsNodeToAModelThatFailsToStart(t *testing.T) {
 			failing.waitAwake(t)
 			healthyNode, broken := listPods(t, idle.pods...)[0].Spec.NodeName, listPods(t, failing.pods...)[0]
 
-			exit := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "exit"}, Data: map[string]string{"code": "1"}}
+			exit := &corev1.ConfigMap{Namespace: p.namespace, Name: "exit", Data: map[string]string{"code": "1"}}
 			create(t, exit)
 			remove(t, &broken)
 			gangwaytesting.Eventually(t, "the model has failed to start", func(ctx context.Context) error {

@@ -43,7 +43,7 @@ func TestTokenPolicyWithLlamaCpp(t *testing.T) {
 	g.awaitStatus(t, "alice", http.StatusServiceUnavailable)
 	g.awaitMessage(t, "spec.apiKeys.secret")
 
-	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: g.Namespace, Name: "api-keys"}, StringData: map[string]string{}}
+	keys := &corev1.Secret{Namespace: g.Namespace, Name: "api-keys", StringData: map[string]string{}}
 	for _, name := range []string{"alice", "bob", "carol", "dave"} {
 		keys.StringData[name] = "sk-" + name + "\n"
 	}
@@ -71,7 +71,7 @@ func TestTokenPolicyWithLlamaCpp(t *testing.T) {
 func startStore(t *testing.T, ns string) (*redis.Server, string) {
 	t.Helper()
 	// The address of a Service is one of this machine that Pods can reach.
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "store"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
+	service := &corev1.Service{Namespace: ns, Name: "store", Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1}}}}
 	create(t, service)
 	ip := service.Spec.ClusterIP
 	store := redis.Start(t, "--bind", ip, "--protected-mode", "no")

@@ -94,7 +94,7 @@ func installLastControlPlane(t *testing.T) (image string, upgrade func()) {
 		if err := local.Apply(t.Context(), dir); err != nil {
 			t.Fatal(err)
 		}
-		awaitRollout(t, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}})
+		awaitRollout(t, &appsv1.Deployment{Namespace: controlPlane.Namespace, Name: controlPlane.Name})
 	}
 	// Kustomize accepts only a relative path to the release's manifests.
 	overlay := filepath.Join("bin", "release-"+lastRelease(t))

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
@@ -18,14 +17,13 @@ import (
 func TestVLLMImageRunsAsUnderAKubelet(t *testing.T) {
 	requiresVLLM(t)
 	ns, shellLabels := namespace(t, nil), map[string]string{"app": "shell"}
-	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "keys"}, StringData: map[string]string{"KEY": "$(HOSTNAME)"}})
-	create(t, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "shells"}, Spec: corev1.ServiceSpec{
+	create(t, &corev1.Secret{Namespace: ns, Name: "keys", StringData: map[string]string{"KEY": "$(HOSTNAME)"}})
+	create(t, &corev1.Service{Namespace: ns, Name: "shells", Spec: corev1.ServiceSpec{
 		ClusterIP: corev1.ClusterIPNone, Selector: shellLabels, PublishNotReadyAddresses: true,
 	}})
 	secret := corev1.LocalObjectReference{Name: "keys"}
-	hasFile := &corev1.Probe{PeriodSeconds: 1, FailureThreshold: 1, TimeoutSeconds: 10, ProbeHandler: corev1.ProbeHandler{
-		Exec: &corev1.ExecAction{Command: []string{"test", "-e", "/tmp/up"}},
-	}}
+	hasFile := &corev1.Probe{PeriodSeconds: 1, FailureThreshold: 1, TimeoutSeconds: 10,
+		Exec: &corev1.ExecAction{Command: []string{"test", "-e", "/tmp/up"}}}
 	const untilSIGTERM = "trap 'exit 7' TERM; sleep 3600 & wait"
 	type end struct {
 		Code    int32
@@ -80,9 +78,8 @@ getent hosts absent.` + ns + ` || { test "$own" = "$POD_IP" && printf resolved >
 		"a startup probe that fails": {script: untilSIGTERM, container: corev1.Container{StartupProbe: later(hasFile)}, want: end{7, ""}},
 		"a liveness probe that fails after the startup probe has passed": {
 			script: "touch /tmp/up; " + untilSIGTERM,
-			container: corev1.Container{LivenessProbe: hasFile, StartupProbe: &corev1.Probe{TimeoutSeconds: 10, FailureThreshold: 100, ProbeHandler: corev1.ProbeHandler{
-				Exec: &corev1.ExecAction{Command: []string{"sh", "-c", "rm /tmp/up && printf started >/dev/termination-log"}},
-			}}},
+			container: corev1.Container{LivenessProbe: hasFile, StartupProbe: &corev1.Probe{TimeoutSeconds: 10, FailureThreshold: 100,
+				Exec: &corev1.ExecAction{Command: []string{"sh", "-c", "rm /tmp/up && printf started >/dev/termination-log"}}}},
 			want: end{7, "started"},
 		},
 	} {
@@ -92,8 +89,8 @@ getent hosts absent.` + ns + ` || { test "$own" = "$POD_IP" && printf resolved >
 			// Without the name of a model of this machine, the Pod would get the stand-in.
 			c.Name, c.Image, c.Command = "shell", realengine.VLLM.Image, []string{"sh", "-c", tc.script, randomModel}
 			p := &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: ns, GenerateName: "shell-", Labels: shellLabels},
-				Spec:       corev1.PodSpec{Containers: []corev1.Container{c}, TerminationGracePeriodSeconds: new(int64(10))},
+				Namespace: ns, GenerateName: "shell-", Labels: shellLabels,
+				Spec: corev1.PodSpec{Containers: []corev1.Container{c}, TerminationGracePeriodSeconds: new(int64(10))},
 			}
 			gangwaytesting.Eventually(t, "the namespace admits Pods", func(ctx context.Context) error { return k8s.Create(ctx, p) })
 			t.Cleanup(func() { _ = k8s.Delete(context.Background(), p) }) // It would go with its namespace, too.

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -54,9 +53,9 @@ func TestVLLMPrefillThatHangsIsReplaced(t *testing.T) {
 
 // replaceHungEngines creates the policy for that.
 func (f *fleet) replaceHungEngines(t *testing.T, group, kind string) {
-	policy := &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: f.GetNamespace(), Name: "llm"}}
+	policy := &gangwayv1alpha1.BackendLBPolicy{Namespace: f.GetNamespace(), Name: "llm"}
 	policy.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{
-		LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.Group(group), Kind: gatewayv1.Kind(kind), Name: "llm"},
+		Group: gatewayv1.Group(group), Kind: gatewayv1.Kind(kind), Name: "llm",
 	}}
 	policy.Spec.HealthCheck = &gangwayv1alpha1.BackendHealthCheck{Generate: true, Interval: "1s", Timeout: "2s", ReplaceAfter: "10s"}
 	create(t, policy)

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -69,9 +68,9 @@ func TestVLLMFindsADraftOffline(t *testing.T) {
 func (m *downloadedModel) addDraft(t *testing.T) {
 	t.Helper()
 	m.weights().Additional = []workloadv1alpha1.AdditionalWeights{{Model: hubDraft}}
-	create(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: m.ns.name, Name: "plugin"}, Data: map[string]string{"read_draft.py": readDraft}})
-	source := &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: "plugin"}}
-	volumes := []corev1.Volume{{Name: "plugin", VolumeSource: corev1.VolumeSource{ConfigMap: source}}}
+	create(t, &corev1.ConfigMap{Namespace: m.ns.name, Name: "plugin", Data: map[string]string{"read_draft.py": readDraft}})
+	source := &corev1.ConfigMapVolumeSource{Name: "plugin"}
+	volumes := []corev1.Volume{{Name: "plugin", ConfigMap: source}}
 	mounts := []corev1.VolumeMount{{Name: "plugin", MountPath: "/plugin"}}
 	args := []string{"--tokenizer=" + hubDraft, "--tool-parser-plugin=/plugin/read_draft.py"}
 	switch model := m.Object.(type) {

@@ -66,7 +66,7 @@ func copyAdapter(t *testing.T, from, to, baseModel string) {
 
 // addResolver sets the model up as docs/recipes/lora.md says, with the adapters in a folder of this machine.
 func (m *downloadedModel) addResolver(folder string, names ...string) {
-	volumes := []corev1.Volume{{Name: "adapters", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: folder}}}}
+	volumes := []corev1.Volume{{Name: "adapters", HostPath: &corev1.HostPathVolumeSource{Path: folder}}}
 	mounts, args := []corev1.VolumeMount{{Name: "adapters", MountPath: "/adapters"}}, []string{"--enable-lora"}
 	env := []corev1.EnvVar{
 		{Name: "VLLM_ALLOW_RUNTIME_LORA_UPDATING", Value: "true"}, {Name: "VLLM_LORA_RESOLVER_CACHE_DIR", Value: "/adapters"},

@@ -97,7 +97,7 @@ func newWeightsNamespace(t testing.TB, claimSize string) *weightsNamespace {
 	name, hub := namespace(t, nil), hubtest.Start(t)
 	ns := &weightsNamespace{
 		name: name, hub: hub, claim: sharedClaim(name, claimSize), gateway: makeGateway(name, listener(nil)),
-		secret: &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: "hub"}, Data: map[string][]byte{"HF_ENDPOINT": []byte(hub.URL)}},
+		secret: &corev1.Secret{Namespace: name, Name: "hub", Data: map[string][]byte{"HF_ENDPOINT": []byte(hub.URL)}},
 	}
 	create(t, ns.claim, ns.secret)
 	return ns

@@ -307,7 +307,7 @@ func TestVLLMWeightsWaitForTheirClaimAndSecret(t *testing.T) {
 		create(t, sharedClaim(m.ns.name, "8Mi"))
 		m.waitFailure(t, "JobCannotStart", `"hub"`)
 
-		create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: m.ns.name, Name: "hub"}, Data: m.ns.secret.Data})
+		create(t, &corev1.Secret{Namespace: m.ns.name, Name: "hub", Data: m.ns.secret.Data})
 		m.waitLoaded(t, 1, files)
 	})
 }

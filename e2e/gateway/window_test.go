@@ -20,7 +20,7 @@ func openWindow(t *testing.T, model metav1.Object) *gangwayv1alpha1.ModelAutosca
 	t.Helper()
 	inTokyo := time.Now().UTC().Add(9 * time.Hour)
 	a := &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: model.GetNamespace(), Name: model.GetName()},
+		Namespace: model.GetNamespace(), Name: model.GetName(),
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{
 				APIVersion: aiinfrav1alpha1.GroupVersion.String(), Kind: aiinfrav1alpha1.VLLMServiceKind, Name: model.GetName(),

@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -48,8 +47,8 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 		t.Parallel()
 		p := withFreeGPUs(t)
 		create(t, &schedulingv1beta1.Queue{
-			ObjectMeta: metav1.ObjectMeta{Name: p.namespace},
-			Spec:       schedulingv1beta1.QueueSpec{Weight: 1, Capability: corev1.ResourceList{gpu: forTwo}},
+			Name: p.namespace,
+			Spec: schedulingv1beta1.QueueSpec{Weight: 1, Capability: corev1.ResourceList{gpu: forTwo}},
 		})
 		takeTurns(t, p, volcanoPod, "metadata: {annotations: {"+names.AnnotationQueue+": "+p.namespace+"}}")
 	})
@@ -57,8 +56,8 @@ func TestTurnsBesidePendingReplicas(t *testing.T) {
 		t.Parallel()
 		p := withFreeGPUs(t)
 		create(t, &corev1.ResourceQuota{
-			ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "gpus"},
-			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: forTwo}},
+			Namespace: p.namespace, Name: "gpus",
+			Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"requests." + gpu: forTwo}},
 		})
 		takeTurns(t, p, kubernetesVLLM, "{}")
 	})

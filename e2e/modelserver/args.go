@@ -22,7 +22,7 @@ func FromArgs(args []string) (o Options, port int, err error) {
 	if i := slices.Index(args, "serve"); i >= 0 && i+1 < len(args) && !strings.HasPrefix(args[i+1], "--") {
 		o.Root = args[i+1]
 	}
-	for i := 0; i < len(args); i++ {
+	for i := range args {
 		flag, value, inline := strings.Cut(args[i], "=")
 		values := []string{value}
 		if !inline {

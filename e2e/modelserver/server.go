@@ -150,7 +150,7 @@ func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 		Model:   req.Model,
 	}
 	usage := &detailedUsage{
-		Usage:   Usage{PromptTokens: prompt, CompletionTokens: len(words), TotalTokens: prompt + len(words)},
+		PromptTokens: prompt, CompletionTokens: len(words), TotalTokens: prompt + len(words),
 		Details: s.cache.add(req.Messages),
 	}
 	if req.Stream {

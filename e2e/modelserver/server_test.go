@@ -59,8 +59,6 @@ func decodeTo[T any](t *testing.T, s string) T {
 	return v
 }
 
-func ptr[T any](v T) *T { return &v }
-
 func TestHealthAndModels(t *testing.T) {
 	url := start(t, Options{Models: []string{"a", "b"}, Root: "/data/m", ServedBy: "pod-0"})
 	resp, body := do(t, http.MethodGet, url+"/health", "")
@@ -87,7 +85,7 @@ func TestChat(t *testing.T) {
 			body: `{"model":"llm","messages":[{"role":"system","content":"be brief"},{"role":"user","content":"one two three"}]}`,
 			want: Completion{
 				Object: "chat.completion", Model: "llm",
-				Choices: []Choice{{Message: &Message{Role: "assistant", Content: "one two three"}, FinishReason: ptr("stop")}},
+				Choices: []Choice{{Message: &Message{Role: "assistant", Content: "one two three"}, FinishReason: new("stop")}},
 				Usage:   &Usage{PromptTokens: 5, CompletionTokens: 3, TotalTokens: 8},
 			},
 		},
@@ -95,7 +93,7 @@ func TestChat(t *testing.T) {
 			body: `{"model":"llm","max_tokens":2,"messages":[{"role":"user","content":"one two three"}]}`,
 			want: Completion{
 				Object: "chat.completion", Model: "llm",
-				Choices: []Choice{{Message: &Message{Role: "assistant", Content: "one two"}, FinishReason: ptr("length")}},
+				Choices: []Choice{{Message: &Message{Role: "assistant", Content: "one two"}, FinishReason: new("length")}},
 				Usage:   &Usage{PromptTokens: 3, CompletionTokens: 2, TotalTokens: 5},
 			},
 		},
@@ -103,7 +101,7 @@ func TestChat(t *testing.T) {
 			body: `{"model":"llm","messages":[{"role":"user","content":[{"type":"text","text":"hello"},{"type":"image_url"}]}]}`,
 			want: Completion{
 				Object: "chat.completion", Model: "llm",
-				Choices: []Choice{{Message: &Message{Role: "assistant", Content: "hello"}, FinishReason: ptr("stop")}},
+				Choices: []Choice{{Message: &Message{Role: "assistant", Content: "hello"}, FinishReason: new("stop")}},
 				Usage:   &Usage{PromptTokens: 1, CompletionTokens: 1, TotalTokens: 2},
 			},
 		},
@@ -140,7 +138,7 @@ func TestChatStream(t *testing.T) {
 		chunk(Message{Role: "assistant"}, nil),
 		chunk(Message{Content: "one"}, nil),
 		chunk(Message{Content: " two"}, nil),
-		chunk(Message{}, ptr("stop")),
+		chunk(Message{}, new("stop")),
 		{Object: "chat.completion.chunk", Model: "llm", Choices: []Choice{}, Usage: &Usage{PromptTokens: 2, CompletionTokens: 2, TotalTokens: 4}},
 	}
 	if diff := cmp.Diff(want, got, ignoreChanging); diff != "" {
@@ -178,19 +176,19 @@ func TestInvalidRequests(t *testing.T) {
 		},
 		"another model": {
 			body: `{"model":"gpt","messages":[{"role":"user","content":"x"}]}`,
-			want: ErrorDetail{Message: `the model "gpt" does not exist; this server has: llm`, Type: "NotFoundError", Param: ptr("model"), Code: 404},
+			want: ErrorDetail{Message: `the model "gpt" does not exist; this server has: llm`, Type: "NotFoundError", Param: new("model"), Code: 404},
 		},
 		"no message": {
 			body: `{"model":"llm"}`,
-			want: ErrorDetail{Message: "messages is empty; add at least one", Type: "BadRequestError", Param: ptr("messages"), Code: 400},
+			want: ErrorDetail{Message: "messages is empty; add at least one", Type: "BadRequestError", Param: new("messages"), Code: 400},
 		},
 		"content that is a number": {
 			body: `{"model":"llm","messages":[{"role":"user","content":1}]}`,
-			want: ErrorDetail{Message: "messages[0].content is 1; want a string or a list of parts", Type: "BadRequestError", Param: ptr("messages"), Code: 400},
+			want: ErrorDetail{Message: "messages[0].content is 1; want a string or a list of parts", Type: "BadRequestError", Param: new("messages"), Code: 400},
 		},
 		"max_tokens 0": {
 			body: `{"model":"llm","max_tokens":0,"messages":[{"role":"user","content":"x"}]}`,
-			want: ErrorDetail{Message: "max_tokens is 0; use at least 1", Type: "BadRequestError", Param: ptr("max_tokens"), Code: 400},
+			want: ErrorDetail{Message: "max_tokens is 0; use at least 1", Type: "BadRequestError", Param: new("max_tokens"), Code: 400},
 		},
 		"a body that is too large": {
 			body: `{"model":"` + strings.Repeat("x", maxBody) + `"}`,

@@ -6,7 +6,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
@@ -31,7 +30,7 @@ func TestMain(m *testing.M) {
 type openRequests int
 
 func (n openRequests) Total(context.Context, string) (demand.Total, error) {
-	return demand.Total{Load: demand.Load{Requests: [demand.Roles]demand.Requests{{Open: int(n)}}}}, nil
+	return demand.Total{Requests: [demand.Roles]demand.Requests{{Open: int(n)}}}, nil
 }
 
 // Helm does not always upgrade CRDs. This test also runs the real caches.
@@ -70,7 +69,7 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 
 	server.InstallCRDFiles(t, "../../config/crd/bases/gangway.dev_modelautoscalers.yaml")
 	a := &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"},
+		Namespace: namespace, Name: "a",
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing", Name: "qwen"},
 			MaxReplicas:    8, TargetRequests: 10,

@@ -15,7 +15,6 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 	"k8s.io/client-go/util/keyutil"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -63,7 +62,7 @@ func (i *Identity) SetupWithManager(mgr ctrl.Manager) error {
 	logger := mgr.GetLogger().WithName("gateway-identity")
 	ctl, err := controller.New("gateway-identity", mgr, controller.Options{
 		Reconciler:         &authority{Identity: i, reader: watched, writer: mgr.GetClient(), elected: mgr.Elected()},
-		NeedLeaderElection: ptr.To(false),
+		NeedLeaderElection: new(false),
 		LogConstructor:     func(*reconcile.Request) logr.Logger { return logger },
 	})
 	if err != nil {

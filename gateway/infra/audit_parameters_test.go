@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -182,7 +181,7 @@ func TestInvalidConfigMapOfAGatewayKeepsTheAuditLog(t *testing.T) {
 	change(f, &corev1.ConfigMap{}, "parameters", func(c *corev1.ConfigMap) { c.Data = audited(nil) })
 	gateway := f.gateway()
 	gateway.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "llm"}}
-	f.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "llm"}})
+	f.create(&corev1.ConfigMap{Namespace: f.namespace, Name: "llm"})
 	f.create(gateway)
 	gangwaytesting.Eventually(t, "the Pods have the audit log", func(context.Context) error {
 		return gangwaytesting.Equal("--audit-log-endpoint="+collector, auditOf(f.running().Spec.Template.Spec))

@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -55,7 +54,7 @@ func TestTheDeploymentKeepsItsEndpointUntilThePodsHaveSwitched(t *testing.T) {
 func (f *fixture) reportDestination(d auditlog.Destination) {
 	f.Helper()
 	state, _ := json.Marshal(demand.Stored{CanReport: true, AuditLog: auditlog.State{Enabled: true, Process: "1", Destination: d.ID}})
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "pod-0"}}
+	lease := &coordinationv1.Lease{Namespace: f.namespace, Name: "pod-0"}
 	if _, err := controllerutil.CreateOrUpdate(f.Context(), server.Client, lease, func() error {
 		lease.Labels = map[string]string{names.LabelGateway: "llm", names.LabelGatewayClass: f.class}
 		lease.Annotations = map[string]string{nodes.Annotation: string(state)}
@@ -89,7 +88,7 @@ func TestAnEndpointChangesTogetherWithItsCredentials(t *testing.T) {
 	f := newFixture(t)
 	destinations := map[string]auditlog.Destination{}
 	for _, name := range []string{"a", "b"} {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: name}, StringData: configData{"Authorization": "key-" + name}}
+		secret := &corev1.Secret{Namespace: f.namespace, Name: name, StringData: configData{"Authorization": "key-" + name}}
 		f.create(secret)
 		destinations[name] = auditlog.Target{Endpoint: "https://" + name, Secret: name}.WithSecret(string(secret.UID), secret.Data)
 	}
@@ -116,7 +115,7 @@ func TestAGatewayWithInvalidParametersGetsTheAuditLogOfItsClass(t *testing.T) {
 	f.setClassParameters(configData{keyImage: "v1"})
 	gateway := f.gateway()
 	gateway.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "llm"}}
-	f.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "llm"}, Data: configData{"replicas": "3", "resources": "limits: {memory: 256Mi}"}})
+	f.create(&corev1.ConfigMap{Namespace: f.namespace, Name: "llm", Data: configData{"replicas": "3", "resources": "limits: {memory: 256Mi}"}})
 	f.create(gateway)
 	f.hasAuditLog("v1", "", "")
 	before := f.running()

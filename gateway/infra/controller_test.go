@@ -61,16 +61,16 @@ func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	f := &fixture{T: t, namespace: server.Namespace(t, nil)}
 	f.class = f.namespace
-	f.create(&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: f.class}, Spec: gatewayv1.GatewayClassSpec{
+	f.create(&gatewayv1.GatewayClass{Name: f.class, Spec: gatewayv1.GatewayClassSpec{
 		ControllerName: ours,
-		ParametersRef:  &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "parameters", Namespace: ptr.To(gatewayv1.Namespace(f.namespace))},
+		ParametersRef:  &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "parameters", Namespace: new(gatewayv1.Namespace(f.namespace))},
 	}})
-	f.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "parameters"}})
-	f.create(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "control-plane-0"}, Spec: corev1.PodSpec{
+	f.create(&corev1.ConfigMap{Namespace: f.namespace, Name: "parameters"})
+	f.create(&corev1.Pod{Namespace: f.namespace, Name: "control-plane-0", Spec: corev1.PodSpec{
 		Containers: []corev1.Container{{Name: "sidecar", Image: "sidecar"}, {Name: "control-plane", Image: "registry.example/gangway:v1"}},
 	}})
 	t.Cleanup(func() {
-		for _, object := range []client.Object{f.gateway(), &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: f.class}}} {
+		for _, object := range []client.Object{f.gateway(), &gatewayv1.GatewayClass{Name: f.class}} {
 			if err := client.IgnoreNotFound(server.Client.Delete(context.Background(), object)); err != nil {
 				t.Error(err)
 			}
@@ -89,7 +89,7 @@ func (f *fixture) start() {
 	mgr, err := ctrl.NewManager(counted, ctrl.Options{
 		Scheme:     kubetest.Scheme(),
 		Metrics:    metricsserver.Options{BindAddress: "0"},
-		Controller: config.Controller{SkipNameValidation: ptr.To(true)},
+		Controller: config.Controller{SkipNameValidation: new(true)},
 	})
 	if err != nil {
 		f.Fatal(err)
@@ -132,7 +132,7 @@ func (f *fixture) create(object client.Object) {
 }
 
 func (f *fixture) gateway() *gatewayv1.Gateway {
-	return &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "llm"}, Spec: gatewayv1.GatewaySpec{
+	return &gatewayv1.Gateway{Namespace: f.namespace, Name: "llm", Spec: gatewayv1.GatewaySpec{
 		GatewayClassName: gatewayv1.ObjectName(f.class),
 		Listeners:        []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 	}}
@@ -228,7 +228,7 @@ func TestDataPlaneFollowsTheGateway(t *testing.T) {
 		return nil
 	})
 
-	if err := server.Client.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: names.DataPlane("llm", f.class)}}); err != nil {
+	if err := server.Client.Delete(t.Context(), &corev1.Service{Namespace: f.namespace, Name: names.DataPlane("llm", f.class)}); err != nil {
 		t.Fatal(err)
 	}
 	f.hasPorts(8080)
@@ -301,7 +301,7 @@ func TestProxyPodsTakeNoGPUsThatALimitRangeOffers(t *testing.T) {
 	gateway := f.gateway()
 	four, one := resource.MustParse("4"), resource.MustParse("1")
 	f.create(&corev1.LimitRange{
-		ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace, Name: "devices"},
+		Namespace: gateway.Namespace, Name: "devices",
 		Spec: corev1.LimitRangeSpec{Limits: []corev1.LimitRangeItem{{
 			Type: corev1.LimitTypeContainer,
 			Max:  corev1.ResourceList{"nvidia.com/gpu": four, "example.com/nic": four},
@@ -343,7 +343,7 @@ func TestAnAutoscalerCanChangeTheNumberOfPods(t *testing.T) {
 
 func TestObjectOfAnotherOwnerIsNotChanged(t *testing.T) {
 	f := newFixture(t)
-	foreign := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: names.DataPlane("llm", f.class)}, Spec: corev1.ServiceSpec{
+	foreign := &corev1.Service{Namespace: f.namespace, Name: names.DataPlane("llm", f.class), Spec: corev1.ServiceSpec{
 		Ports: []corev1.ServicePort{{Port: 9000}},
 	}}
 	f.create(foreign)
@@ -363,7 +363,7 @@ func TestDataPlanesOfAnEarlierClassContinueUntilThereAreNewOnes(t *testing.T) {
 	f := newFixture(t)
 	f.create(f.gateway())
 	f.running()
-	other := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: f.class + "-other"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: ours}}
+	other := &gatewayv1.GatewayClass{Name: f.class + "-other", Spec: gatewayv1.GatewayClassSpec{ControllerName: ours}}
 	f.create(other)
 	t.Cleanup(func() { _ = server.Client.Delete(context.Background(), other) })
 	change(f, &gatewayv1.Gateway{}, "llm", func(g *gatewayv1.Gateway) { g.Spec.GatewayClassName = gatewayv1.ObjectName(other.Name) })
@@ -399,15 +399,13 @@ func TestObjectsAreDeletedWhenAnotherControllerTakesOver(t *testing.T) {
 	f.create(gateway)
 	// Other implementations use the labels of the Gateway API for their objects, too.
 	foreign := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: f.namespace, Name: "llm-other", Labels: map[string]string{names.LabelGateway: "llm", names.LabelGatewayClass: "other"},
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(gateway, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))},
-		},
-		Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 9000}}},
+		Namespace: f.namespace, Name: "llm-other", Labels: map[string]string{names.LabelGateway: "llm", names.LabelGatewayClass: "other"},
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(gateway, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))},
+		Spec:            corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 9000}}},
 	}
 	f.create(foreign)
 	f.running()
-	other := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: f.class + "-other"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "example.com/other"}}
+	other := &gatewayv1.GatewayClass{Name: f.class + "-other", Spec: gatewayv1.GatewayClassSpec{ControllerName: "example.com/other"}}
 
 	// With a class that does not exist, the data planes continue.
 	change(f, &gatewayv1.Gateway{}, "llm", func(g *gatewayv1.Gateway) { g.Spec.GatewayClassName = gatewayv1.ObjectName(other.Name) })

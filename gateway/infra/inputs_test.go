@@ -42,7 +42,7 @@ func TestParametersOfAGateway(t *testing.T) {
 		g.Spec.Infrastructure.ParametersRef.Group, g.Spec.Infrastructure.ParametersRef.Kind = "", "ConfigMap"
 	})
 	f.reports("generation 2, invalid parameters true: spec.infrastructure.parametersRef refers to ConfigMap llm, which does not exist")
-	f.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "llm"}, Data: map[string]string{"image": "mine", "replicas": "3"}})
+	f.create(&corev1.ConfigMap{Namespace: f.namespace, Name: "llm", Data: map[string]string{"image": "mine", "replicas": "3"}})
 	f.reports("invalid parameters true: spec.infrastructure.parametersRef refers to ConfigMap llm, which is not valid: data[image]: Forbidden")
 	if err := f.read(&appsv1.Deployment{}); !apierrors.IsNotFound(err) {
 		t.Errorf("a Deployment with invalid parameters: %v", err)
@@ -58,7 +58,7 @@ func TestPortsOfListenerSets(t *testing.T) {
 	f := newFixture(t)
 	f.create(f.gateway())
 	f.hasPorts(80)
-	set := &gatewayv1.ListenerSet{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "more"}, Spec: gatewayv1.ListenerSetSpec{
+	set := &gatewayv1.ListenerSet{Namespace: f.namespace, Name: "more", Spec: gatewayv1.ListenerSetSpec{
 		ParentRef: gatewayv1.ParentGatewayReference{Name: "llm"},
 		Listeners: []gatewayv1.ListenerEntry{{Name: "other", Port: 8080, Protocol: gatewayv1.HTTPProtocolType}},
 	}}
@@ -101,11 +101,11 @@ func TestClassOfAnotherController(t *testing.T) {
 	f.running()
 	replaceClass := func(controller gatewayv1.GatewayController) {
 		t.Helper()
-		class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: f.class}}
+		class := &gatewayv1.GatewayClass{Name: f.class}
 		if err := server.Client.Delete(t.Context(), class); err != nil {
 			t.Fatal(err)
 		}
-		f.create(&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: f.class}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}})
+		f.create(&gatewayv1.GatewayClass{Name: f.class, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}})
 	}
 	replaceClass("example.com/other")
 	gangwaytesting.Eventually(f, "the data planes are deleted", func(context.Context) error {
@@ -129,7 +129,7 @@ func TestNamespaceThatIsDeleted(t *testing.T) {
 	gangwaytesting.Eventually(f, "the data plane is created", func(context.Context) error { return server.Client.Get(t.Context(), key, deployment) })
 
 	failures := reconcileErrors(t)
-	if err := server.Client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: gateway.Namespace}}); err != nil {
+	if err := server.Client.Delete(t.Context(), &corev1.Namespace{Name: gateway.Namespace}); err != nil {
 		t.Fatal(err)
 	}
 	f.writes.Store(0)

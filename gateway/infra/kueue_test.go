@@ -55,7 +55,7 @@ func (f *fixture) addDefaultQueue() *mockKueue {
 	hook := httptest.NewTLSServer(&admission.Webhook{Handler: k})
 	f.Cleanup(hook.Close)
 	configuration := &admissionregistrationv1.MutatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: f.namespace},
+		Name: f.namespace,
 		Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name: "vdeployment.kb.io", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionregistrationv1.SideEffectClassNone),
 			ClientConfig: admissionregistrationv1.WebhookClientConfig{
@@ -64,7 +64,7 @@ func (f *fixture) addDefaultQueue() *mockKueue {
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: f.namespace}},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-				Rule:       admissionregistrationv1.Rule{APIGroups: []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"}},
+				APIGroups:  []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"},
 			}},
 		}},
 	}
@@ -74,7 +74,7 @@ func (f *fixture) addDefaultQueue() *mockKueue {
 			f.Error(err)
 		}
 	})
-	probe := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "probe"}, Spec: f.running().Spec}
+	probe := &appsv1.Deployment{Namespace: f.namespace, Name: "probe", Spec: f.running().Spec}
 	gangwaytesting.Eventually(f, "the webhook is called", func(ctx context.Context) error {
 		d := probe.DeepCopy()
 		return errors.Join(server.Client.Create(ctx, d, client.DryRunAll), gangwaytesting.Equal(kueue.DefaultQueue, kueue.QueueOf(d)))

@@ -29,7 +29,7 @@ func TestSampleOfNetworkPolicyClosesOnlyTheWayPastTheGateway(t *testing.T) {
 	ofRole := func(role string, index int) labels.Set {
 		return children.Pod(ms, revision.Template{Roles: ms.Spec.Template.Roles}, "", children.PodID{Role: role, Index: index}).Labels
 	}
-	service := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "qwen"}}
+	service := &aiinfrav1alpha1.VLLMService{Name: "qwen"}
 	inNamespace := map[string]labels.Set{
 		"prefill": ofRole("prefill", 0), "worker": ofRole("prefill", 1), "decode": ofRole("decode", 0),
 		"VLLMService": vllm.Deployment(service).Spec.Template.Labels, "data plane": ofGateway("llm"),
@@ -87,7 +87,7 @@ func TestProxySampleOpensMetricsOnlyToTheControlPlaneAndPrometheus(t *testing.T)
 }
 
 func ofGateway(name string) labels.Set {
-	return dataPlane{gateway: &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: name}}}.meta().Labels
+	return dataPlane{gateway: &gatewayv1.Gateway{Name: name}}.meta().Labels
 }
 
 // samplePolicies returns the policies that `kubectl apply -f` creates from a folder, in the namespace default.
@@ -107,7 +107,7 @@ func samplePolicies(t *testing.T, folder string) []networkingv1.NetworkPolicy {
 	}
 	var policies []networkingv1.NetworkPolicy
 	for _, document := range documents {
-		policy := networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default"}}
+		policy := networkingv1.NetworkPolicy{Namespace: "default"}
 		if err := yaml.UnmarshalStrict([]byte(document), &policy); err != nil {
 			t.Fatal(err)
 		}

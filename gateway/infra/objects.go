@@ -58,14 +58,14 @@ type dataPlane struct {
 // objects returns all objects that run the Gateway's proxy Pods, in the order in which they are created.
 func (d dataPlane) objects() []client.Object {
 	return []client.Object{
-		&corev1.ServiceAccount{ObjectMeta: d.meta(), AutomountServiceAccountToken: ptr.To(false)},
+		&corev1.ServiceAccount{ObjectMeta: d.meta(), AutomountServiceAccountToken: new(false)},
 		d.secret(),
 		&corev1.Service{ObjectMeta: d.meta(), Spec: corev1.ServiceSpec{
 			Type: d.serviceType(), Selector: d.selector(), Ports: d.ports(), LoadBalancerIP: d.address(),
 			ExternalTrafficPolicy: d.trafficPolicy(),
 		}},
 		&policyv1.PodDisruptionBudget{ObjectMeta: d.meta(), Spec: policyv1.PodDisruptionBudgetSpec{
-			MaxUnavailable: ptr.To(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: d.selector()},
+			MaxUnavailable: new(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: d.selector()},
 			UnhealthyPodEvictionPolicy: ptr.To(policyv1.AlwaysAllow),
 		}},
 		d.deployment(),
@@ -79,7 +79,7 @@ func (d dataPlane) deployment() *appsv1.Deployment {
 		Replicas: &d.parameters.Replicas,
 		Selector: &metav1.LabelSelector{MatchLabels: d.selector()},
 		Strategy: appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{
-			MaxUnavailable: ptr.To(intstr.FromInt32(0)), MaxSurge: ptr.To(intstr.FromInt32(1)),
+			MaxUnavailable: new(intstr.FromInt32(0)), MaxSurge: new(intstr.FromInt32(1)),
 		}},
 		Template: d.template(),
 	}}
@@ -195,7 +195,7 @@ func (d dataPlane) ports() []corev1.ServicePort {
 }
 
 func (d dataPlane) template() corev1.PodTemplateSpec {
-	template := corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: d.meta().Labels, Annotations: d.meta().Annotations}, Spec: d.pod()}
+	template := corev1.PodTemplateSpec{Labels: d.meta().Labels, Annotations: d.meta().Annotations, Spec: d.pod()}
 	d.addAuditLog(&template)
 	return template
 }
@@ -206,15 +206,15 @@ func (d dataPlane) pod() corev1.PodSpec {
 	}
 	pod := corev1.PodSpec{
 		ServiceAccountName:            d.meta().Name,
-		AutomountServiceAccountToken:  ptr.To(false),
-		TerminationGracePeriodSeconds: ptr.To(d.drainSeconds() + exitSeconds),
+		AutomountServiceAccountToken:  new(false),
+		TerminationGracePeriodSeconds: new(d.drainSeconds() + exitSeconds),
 		ImagePullSecrets:              d.parameters.ImagePullSecrets,
 		NodeSelector:                  d.parameters.NodeSelector,
 		Tolerations:                   d.parameters.Tolerations,
 		Affinity:                      d.parameters.Affinity,
 		PriorityClassName:             d.parameters.PriorityClassName,
 		SecurityContext: &corev1.PodSecurityContext{
-			RunAsNonRoot: ptr.To(true), RunAsUser: &d.user.ID, RunAsGroup: &d.user.Group, FSGroup: &d.user.Group,
+			RunAsNonRoot: new(true), RunAsUser: &d.user.ID, RunAsGroup: &d.user.Group, FSGroup: &d.user.Group,
 			SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 			// This lets listeners bind to their own ports, such as 80, without privileges.
 			Sysctls: []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}},
@@ -240,7 +240,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 			Lifecycle:      &corev1.Lifecycle{PreStop: &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: wholeSeconds(d.parameters.preStop())}}},
 			Resources:      d.parameters.Resources,
 			SecurityContext: &corev1.SecurityContext{
-				AllowPrivilegeEscalation: ptr.To(false), ReadOnlyRootFilesystem: ptr.To(true),
+				AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
 				Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
 			},
 			VolumeMounts: []corev1.VolumeMount{
@@ -249,12 +249,12 @@ func (d dataPlane) pod() corev1.PodSpec {
 			},
 		}},
 		Volumes: []corev1.Volume{
-			{Name: "tls", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
+			{Name: "tls", Secret: &corev1.SecretVolumeSource{
 				SecretName: d.meta().Name, DefaultMode: ptr.To[int32](0o440),
-			}}},
+			}},
 			// The saved configuration contains the listeners' private keys, so it is kept in memory and not written to
 			// the node's disk.
-			{Name: "state", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}}},
+			{Name: "state", EmptyDir: &corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}},
 		},
 	}
 	d.parameters.mountValkeySecret(&pod)
@@ -291,9 +291,9 @@ func (d dataPlane) useEnvoy(c *corev1.Container) {
 // mountOptionalSecret mounts a Secret in the proxy's container. The volume is optional, so that the proxy starts
 // without the Secret and can report that it is missing.
 func mountOptionalSecret(pod *corev1.PodSpec, volume, secret, dir string) {
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: volume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
-		SecretName: secret, DefaultMode: ptr.To[int32](0o440), Optional: ptr.To(true),
-	}}})
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: volume, Secret: &corev1.SecretVolumeSource{
+		SecretName: secret, DefaultMode: ptr.To[int32](0o440), Optional: new(true),
+	}})
 	c := &pod.Containers[0]
 	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: volume, MountPath: dir, ReadOnly: true})
 }

@@ -64,8 +64,8 @@ func TestEveryGatewayGetsItsOwnService(t *testing.T) {
 	// Newer versions of Kubernetes accept a Service name that starts with a digit, so the name needs no prefix or hash there.
 	beforeDigit, beforeHash := "gateway-", "-"
 	probe := &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "70b"},
-		Spec:       corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone},
+		Namespace: metav1.NamespaceDefault, Name: "70b",
+		Spec: corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone},
 	}
 	if err := server.Client.Create(t.Context(), probe, client.DryRunAll); err == nil {
 		beforeDigit, beforeHash = "", ""

@@ -14,7 +14,6 @@ import (
 	"github.com/gomodule/redigo/redis"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -67,7 +66,7 @@ func TestOnlyTheBuiltInStoreGetsThePasswordOfAGateway(t *testing.T) {
 	first := f.storeUser()
 	f.must(gangwaytesting.Equal([]string{f.namespace + "/llm", f.namespace + "/llm:"}, []string{string(first.Data["username"]), string(first.Data["prefix"])}))
 
-	f.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "own"}})
+	f.create(&corev1.ConfigMap{Namespace: f.namespace, Name: "own"})
 	change(f, &gatewayv1.Gateway{}, "llm", func(g *gatewayv1.Gateway) {
 		g.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "own"}}
 		g.Spec.Listeners[0].Port = 8080
@@ -106,7 +105,7 @@ func TestTheUsersOfTheBuiltInStoreFollowTheGateways(t *testing.T) {
 	if err := pass(); err == nil || client.IgnoreNotFound(err) != nil {
 		t.Fatalf("without a store, there must be no Secret: %v", err)
 	}
-	f.create(&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: name.Namespace, Name: name.Name}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 6379}}}})
+	f.create(&corev1.Service{Namespace: name.Namespace, Name: name.Name, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 6379}}}})
 	f.must(pass())
 	administrator, file := passwordIn(secret), filepath.Join(t.TempDir(), fileUsers)
 	f.must(os.WriteFile(file, secret.Data[fileUsers], 0o600))
@@ -122,8 +121,8 @@ func TestTheUsersOfTheBuiltInStoreFollowTheGateways(t *testing.T) {
 	f.create(f.gateway())
 	user := f.storeUser()
 	unowned := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "only-labelled", Labels: map[string]string{names.LabelGateway: "llm"}},
-		Data:       map[string][]byte{"username": user.Data["username"], "password": []byte("chosen")},
+		Namespace: f.namespace, Name: "only-labelled", Labels: map[string]string{names.LabelGateway: "llm"},
+		Data: map[string][]byte{"username": user.Data["username"], "password": []byte("chosen")},
 	}
 	f.create(unowned)
 	r = newLeader(address)

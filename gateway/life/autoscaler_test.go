@@ -41,8 +41,8 @@ func (w *world) autoscale(what string) {
 	if ms := w.modelServing(); ms != nil && what == "role" {
 		roles := ms.Spec.Template.Roles
 		adapter := &gangwayv1alpha1.RoleScalingAdapter{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: w.name},
-			Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: w.name, Role: roles[len(roles)-1].Name},
+			Namespace: namespace, Name: w.name,
+			Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: w.name, Role: roles[len(roles)-1].Name},
 		}
 		w.tellManifest(adapter)
 		w.put(adapter)
@@ -50,7 +50,7 @@ func (w *world) autoscale(what string) {
 	target, _ := w.scaleTarget()
 	kind := kindOf(target)
 	object := &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: w.name},
+		Namespace: namespace, Name: w.name,
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Name: w.name},
 			MinReplicas:    new(int32(1)), MaxReplicas: maxReplicas, TargetRequests: targetRequests,

@@ -113,7 +113,7 @@ func (w *world) deliver(c chat, first *corev1.Pod, got outcome) {
 	// like repeats.
 	conversation := xxhash.Sum64String(string(first.UID)) + uint64(w.chats[first.UID])
 	request := revisionerrors.Request{Conversation: conversation, Kind: strconv.FormatBool(c.hasTools)}
-	shown := revisionerrors.Observation{Comparison: got.versions.Comparison, Request: request, Sample: revisionerrors.Sample{Old: counts}}
+	shown := revisionerrors.Observation{Comparison: got.versions.Comparison, Request: request, Old: counts}
 	if got.versionOf[first] == balancing.NewVersion {
 		shown.Old, shown.New = shown.New, shown.Old
 		if status == http.StatusOK || status == http.StatusInternalServerError && counts.Contradictions > 0 {

@@ -32,7 +32,7 @@ func (w *world) cannotPrepareGPU(p *corev1.Pod) bool {
 
 func (w *world) failToPrepareGPU(p *corev1.Pod) {
 	event := &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: p.Namespace, Name: string(p.UID)},
+		Namespace: p.Namespace, Name: string(p.UID),
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: p.Namespace, Name: p.Name, UID: p.UID},
 		Type:           corev1.EventTypeWarning, Reason: "FailedPrepareDynamicResources", Source: corev1.EventSource{Component: "kubelet"},
 		Message: "Failed to prepare dynamic resources: GPU is lost",

@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -204,7 +203,7 @@ func (w *world) writeRouteStatus() {
 	report, reported := w.report(), clone(route)
 	report.Annotate(reported)
 	reported.Status.Parents = nil
-	for _, parent := range w.translation.Routes[translate.RouteName{Kind: "HTTPRoute", NamespacedName: types.NamespacedName{Namespace: route.Namespace, Name: route.Name}}] {
+	for _, parent := range w.translation.Routes[translate.RouteName{Kind: "HTTPRoute", Namespace: route.Namespace, Name: route.Name}] {
 		parent.Conditions = slices.Concat(parent.Conditions, w.scaleToZeroConditions(), []metav1.Condition{report.Condition()})
 		reported.Status.Parents = append(reported.Status.Parents, parent)
 	}

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
@@ -233,8 +232,8 @@ func (t *team) setQuota(gpus string) {
 	}
 	hard := amount(requestedGPUs, int(number(gpus)))
 	t.put(&corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: limitName},
-		Spec:       corev1.ResourceQuotaSpec{Hard: hard}, Status: corev1.ResourceQuotaStatus{Hard: hard, Used: amount(requestedGPUs, 0)},
+		Namespace: namespace, Name: limitName,
+		Spec: corev1.ResourceQuotaSpec{Hard: hard}, Status: corev1.ResourceQuotaStatus{Hard: hard, Used: amount(requestedGPUs, 0)},
 	})
 	t.tell("# The ResourceQuota %q allows %s GPUs.", limitName, gpus)
 	t.reportLimits()
@@ -246,8 +245,8 @@ func (t *team) setQueue(gpus string) {
 		return
 	}
 	t.put(&schedulingv1beta1.Queue{
-		ObjectMeta: metav1.ObjectMeta{Name: limitName},
-		Spec:       schedulingv1beta1.QueueSpec{Capability: amount(gpu, int(number(gpus)))}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen},
+		Name: limitName,
+		Spec: schedulingv1beta1.QueueSpec{Capability: amount(gpu, int(number(gpus)))}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen},
 	})
 	t.tell("# The queue %q has a capability of %s GPUs.", limitName, gpus)
 	t.reportLimits()
@@ -255,7 +254,7 @@ func (t *team) setQueue(gpus string) {
 
 func (t *team) addPriorityClass() {
 	t.tell("kubectl create priorityclass %s --value=%d", highPriority, highPriorityValue)
-	t.put(&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: highPriority}, Value: highPriorityValue})
+	t.put(&schedulingv1.PriorityClass{Name: highPriority, Value: highPriorityValue})
 }
 
 // setForeignPod replaces the foreign Pod, which belongs to another tool and competes with the models for GPUs. If gpus
@@ -264,8 +263,8 @@ func (t *team) setForeignPod(gpus string) {
 	t.tell("# A Pod of another tool asks for %s GPUs.", gpus)
 	wanted := amount(gpu, int(number(gpus)))
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "foreign"},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: wanted}}}},
+		Namespace: namespace, Name: "foreign",
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: wanted}}}},
 	}
 	if t.queue() != nil {
 		pod.Spec.SchedulerName, pod.Annotations = "volcano", inQueue()

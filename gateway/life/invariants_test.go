@@ -89,11 +89,9 @@ func newChecker() checker {
 		requiredNames: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{}, pinned: map[string]string{},
 		replaced: sets.New[types.UID](), wereLeaving: sets.New[types.UID](), affectedByFailure: sets.New[types.UID](),
 		heldPods: map[types.UID]string{}, deletedFor: map[types.UID]string{},
-		deletionCauses: deletionCauses{failedGroups: sets.New[string]()},
-		outages: outages{
-			lastServers: map[string][]*corev1.Pod{}, excusedNames: map[string]*invariantexceptions.Exception{}, excusedPods: map[types.UID]excusedPod{},
-		},
-		startups: startups{haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{}},
+		failedGroups: sets.New[string](),
+		lastServers:  map[string][]*corev1.Pod{}, excusedNames: map[string]*invariantexceptions.Exception{}, excusedPods: map[types.UID]excusedPod{},
+		haveServed: sets.New[types.UID](), servedRevisions: sets.New[string](), failing: map[string]*failingReplica{},
 	}
 }
 

@@ -196,11 +196,9 @@ func (c *cluster) endedPodOf(job *batchv1.Job) *corev1.Pod {
 	}
 	ended := &corev1.ContainerStateTerminated{Message: string(must(json.Marshal(report))), FinishedAt: metav1.NewTime(c.now)}
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: job.Namespace, Name: job.Name + "-pod", Labels: job.Spec.Template.Labels,
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(job, batchv1.SchemeGroupVersion.WithKind("Job"))},
-		},
-		Spec: corev1.PodSpec{NodeName: cmp.Or(job.Spec.Template.Spec.NodeName, "node-0"), Containers: []corev1.Container{{Name: weightsjob.Container}}},
+		Namespace: job.Namespace, Name: job.Name + "-pod", Labels: job.Spec.Template.Labels,
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(job, batchv1.SchemeGroupVersion.WithKind("Job"))},
+		Spec:            corev1.PodSpec{NodeName: cmp.Or(job.Spec.Template.Spec.NodeName, "node-0"), Containers: []corev1.Container{{Name: weightsjob.Container}}},
 		Status: corev1.PodStatus{Phase: phase, ContainerStatuses: []corev1.ContainerStatus{
 			{Name: weightsjob.Container, State: corev1.ContainerState{Terminated: ended}},
 		}},
@@ -248,7 +246,7 @@ func sliceOf(service *corev1.Service, p *corev1.Pod) *discoveryv1.EndpointSlice 
 	}
 	terminates := p.DeletionTimestamp != nil
 	return &discoveryv1.EndpointSlice{
-		ObjectMeta:  metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name, Labels: map[string]string{discoveryv1.LabelServiceName: service.Name}},
+		Namespace: p.Namespace, Name: p.Name, Labels: map[string]string{discoveryv1.LabelServiceName: service.Name},
 		AddressType: discoveryv1.AddressTypeIPv4,
 		Ports:       []discoveryv1.EndpointPort{{Name: &port.Name, Port: &number}},
 		Endpoints: []discoveryv1.Endpoint{{

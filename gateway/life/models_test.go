@@ -65,7 +65,7 @@ var features = []feature{
 	{"own-bucket", modelServing, 8, func(m manifest) {
 		m.setWeights("s3://models/a")
 		for _, c := range m.engines() {
-			c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "s3"}}}}
+			c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{Name: "s3"}}}
 		}
 	}},
 	{"own-claim", modelServing, 8, func(m manifest) {
@@ -74,7 +74,7 @@ var features = []feature{
 	}},
 	// Gangway cannot see which variables a Secret in envFrom sets.
 	{"env-from", "", 35, func(m manifest) {
-		secret := corev1.EnvFromSource{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "hub"}}}
+		secret := corev1.EnvFromSource{SecretRef: &corev1.SecretEnvSource{Name: "hub"}}
 		if m.v != nil {
 			m.v.Spec.EnvFrom = append(m.v.Spec.EnvFrom, secret)
 			return

@@ -173,7 +173,7 @@ func memberFeatures(p *pace) []feature {
 // add creates a team member with the features named in with. By default, it takes part in model swapping, and has one
 // replica and one GPU for each Pod.
 func (t *team) add(name, kind string, with []string) {
-	m := &teamMember{world: t.newWorld(name), nodeFailures: nodeFailures{lastCrashOn: map[string]time.Time{}}}
+	m := &teamMember{world: t.newWorld(name), lastCrashOn: map[string]time.Time{}}
 	for i := range m.proxies {
 		m.proxies[i].Tracker = demand.NewTracker(t.now)
 	}

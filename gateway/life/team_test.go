@@ -59,7 +59,7 @@ type teamMember struct {
 }
 
 func newTeam(c *cluster, settings []string) *team {
-	t := &team{cluster: c, traffic: traffic{offers: map[string][]offer{}}}
+	t := &team{cluster: c, offers: map[string][]offer{}}
 	c.team = t
 	t.addGateway("llm")
 	t.addPriorityClass()

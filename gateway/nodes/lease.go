@@ -102,7 +102,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	}
 	metav1.SetMetaDataAnnotation(&lease.ObjectMeta, Annotation, string(text))
 	lease.Spec.HolderIdentity = &holder
-	lease.Spec.LeaseDurationSeconds = ptr.To(int32(staleAfter.Seconds()))
+	lease.Spec.LeaseDurationSeconds = new(int32(staleAfter.Seconds()))
 	lease.Spec.RenewTime = &metav1.MicroTime{Time: now}
 	return nil
 }

@@ -21,7 +21,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
@@ -99,7 +98,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 	}
 	c, err := controller.NewTyped("gateway-nodes", mgr, controller.TypedOptions[string]{
 		Reconciler:              reconcile.TypedFunc[string](r.reconcile),
-		NeedLeaderElection:      ptr.To(false),
+		NeedLeaderElection:      new(false),
 		MaxConcurrentReconciles: writers,
 		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[string](250*time.Millisecond, maxRetry),
 		SkipNameValidation:      &o.SkipNameValidation,
@@ -255,7 +254,7 @@ var errNoPod = errors.New("the proxy has no Pod")
 
 func (r *Registry) write(ctx context.Context, name string, n *node) error {
 	parts := strings.Split(name, "/")
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: parts[0], Name: parts[2]}}
+	lease := &coordinationv1.Lease{Namespace: parts[0], Name: parts[2]}
 	_, err := controllerutil.CreateOrUpdate(ctx, r.client, lease, func() error {
 		if lease.UID == "" {
 			if !n.connected {

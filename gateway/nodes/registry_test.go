@@ -14,7 +14,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/transport"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -89,9 +88,9 @@ func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { retur
 func createPod(t *testing.T, namespace, name, gateway string) *corev1.Pod {
 	t.Helper()
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{
+		Namespace: namespace, Name: name, Labels: map[string]string{
 			gatewayv1.GatewayNameLabelKey: gateway, gatewayv1.GatewayClassNameLabelKey: "gangway",
-		}},
+		},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
 	}
 	if err := shared.Client.Create(t.Context(), pod); err != nil {

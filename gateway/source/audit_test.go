@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -23,10 +22,10 @@ func TestTheAuditDestinationReachesTheProxyPods(t *testing.T) {
 	own.Spec.ParametersRef = &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: f.namespace, Namespace: new(gatewayv1.Namespace("default"))}
 	g.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "llm"}}
 	ofClass := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: f.namespace}, Data: map[string]string{"auditLogEndpoint": "https://a", "auditLogSecret": "headers"},
+		Namespace: "default", Name: f.namespace, Data: map[string]string{"auditLogEndpoint": "https://a", "auditLogSecret": "headers"},
 	}
-	ofGateway := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "llm"}, Data: map[string]string{"auditLogEndpoint": "https://mine"}}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "headers"}, StringData: map[string]string{"Authorization": "first"}}
+	ofGateway := &corev1.ConfigMap{Name: "llm", Data: map[string]string{"auditLogEndpoint": "https://mine"}}
+	secret := &corev1.Secret{Name: "headers", StringData: map[string]string{"Authorization": "first"}}
 	f.create(ofClass, ofGateway, own, g)
 	for _, o := range []client.Object{ofClass, own, g} { // The tests share the API server.
 		t.Cleanup(func() { _ = server.Client.Delete(context.Background(), o) })
@@ -81,7 +80,7 @@ func TestAMistypedKeyStillAsksForAnAuditLog(t *testing.T) {
 	own.Spec.ParametersRef = &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "class", Namespace: new(gatewayv1.Namespace("default"))}
 	g := gateway("llm", http)
 	for key, want := range map[string]bool{"auditLogEndpont": true, "AuditLogEndpoint": true, "replicsa": false} {
-		ofClass := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "class"}, Data: map[string]string{key: "https://a"}}
+		ofClass := &corev1.ConfigMap{Namespace: "default", Name: "class", Data: map[string]string{key: "https://a"}}
 		r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{own}, Gateways: []*gatewayv1.Gateway{g}, ConfigMaps: []*corev1.ConfigMap{ofClass}}
 		encoded := parameters(r, "default")[client.ObjectKeyFromObject(g)][auditlog.TargetParameter]
 		if target := auditlog.DecodeTarget(encoded); encoded == "" || target != (auditlog.Target{IsMistyped: want}) {

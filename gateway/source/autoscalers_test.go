@@ -5,7 +5,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -31,7 +30,7 @@ func TestAutoscaledModelsAreFollowed(t *testing.T) {
 		})
 	}
 	scale := func(group, kind, name string) *gangwayv1alpha1.ModelAutoscaler {
-		a := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gangwayv1alpha1.ModelAutoscalerSpec{
+		a := &gangwayv1alpha1.ModelAutoscaler{Name: name, Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: group + "/v1alpha1", Kind: kind, Name: name}, MaxReplicas: 2, TargetRequests: 8,
 		}}
 		f.create(a)
@@ -42,7 +41,7 @@ func TestAutoscaledModelsAreFollowed(t *testing.T) {
 	chat := scale("aiinfra.example.com", "VLLMService", "chat")
 	expect(whole)
 	f.create(&gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: "decode"}, Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "split", Role: "decode"},
+		Name: "decode", Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "split", Role: "decode"},
 	})
 	expect(byRole, whole)
 	if err := server.Client.Delete(t.Context(), chat); err != nil {

@@ -66,8 +66,8 @@ func (k *cacheKey) findOrCreate(ctx context.Context, known []*corev1.Secret) (*c
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: k.name.Namespace, Name: k.name.Name},
-		Data:       map[string][]byte{policies.CacheKeyEntry: []byte(rand.Text() + rand.Text())},
+		Namespace: k.name.Namespace, Name: k.name.Name,
+		Data: map[string][]byte{policies.CacheKeyEntry: []byte(rand.Text() + rand.Text())},
 	}
 	err := k.writer.Create(ctx, secret)
 	if apierrors.IsAlreadyExists(err) {

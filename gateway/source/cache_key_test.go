@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -39,7 +38,7 @@ func (f *fixture) awaitCacheKey(gateway types.NamespacedName, earlier []byte) (k
 }
 
 func TestAllReplicasUseOneCacheKeyUntilItsSecretIsDeleted(t *testing.T) {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: server.Namespace(t, nil), Name: policies.CacheKeySecret}}
+	secret := &corev1.Secret{Namespace: server.Namespace(t, nil), Name: policies.CacheKeySecret}
 	inNamespace := func(o *Options) { o.Namespace = secret.Namespace }
 	f, replica := newFixture(t, server, inNamespace), newFixture(t, server, inNamespace)
 	name, other := types.NamespacedName{Namespace: f.namespace, Name: "llm"}, types.NamespacedName{Namespace: f.namespace, Name: "other"}
@@ -49,10 +48,10 @@ func TestAllReplicasUseOneCacheKeyUntilItsSecretIsDeleted(t *testing.T) {
 		t.Error("the Secret exists although no policy needs it")
 	}
 
-	policy := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Name: "caches"}, Spec: gangwayv1alpha1.TokenPolicySpec{CacheIsolation: "Client"}}
+	policy := &gangwayv1alpha1.TokenPolicy{Name: "caches", Spec: gangwayv1alpha1.TokenPolicySpec{CacheIsolation: "Client"}}
 	for _, target := range []string{name.Name, other.Name} {
 		policy.Spec.TargetRefs = append(policy.Spec.TargetRefs, gatewayv1.LocalPolicyTargetReferenceWithSectionName{
-			LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayv1.ObjectName(target)},
+			Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayv1.ObjectName(target),
 		})
 	}
 	f.create(policy)

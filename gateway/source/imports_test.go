@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
@@ -44,7 +43,7 @@ func TestServiceImportsAreInstalledLater(t *testing.T) {
 	expect(nil, "")
 
 	server.InstallModuleCRDs(t, "sigs.k8s.io/mcs-api", "config/crd")
-	imported := &mcsv1alpha1.ServiceImport{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "chat"}, Spec: mcsv1alpha1.ServiceImportSpec{
+	imported := &mcsv1alpha1.ServiceImport{Namespace: f.namespace, Name: "chat", Spec: mcsv1alpha1.ServiceImportSpec{
 		Type: mcsv1alpha1.ClusterSetIP, IPs: []string{"10.9.0.1"}, Ports: []mcsv1alpha1.ServicePort{{Port: 8000, Protocol: corev1.ProtocolTCP}},
 	}}
 	gangwaytesting.Eventually(t, "ServiceImports are served", func(ctx context.Context) error { return server.Client.Create(ctx, imported) })

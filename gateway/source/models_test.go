@@ -33,7 +33,7 @@ func TestOnlyWholeReplicasOfServingGroupsGetRequests(t *testing.T) {
 	ref.Group, ref.Kind, ref.Port = ptr.To[gatewayv1.Group](workloadv1alpha1.GroupName), ptr.To[gatewayv1.Kind]("ModelServing"), nil
 	server.InstallInferencePools(t)
 	// With the pool, two watches have each Pod.
-	f.create(class(), gateway("llm", http), ms, toModel, &inferencev1.InferencePool{ObjectMeta: metav1.ObjectMeta{Name: "pool"}, Spec: inferencev1.InferencePoolSpec{
+	f.create(class(), gateway("llm", http), ms, toModel, &inferencev1.InferencePool{Name: "pool", Spec: inferencev1.InferencePoolSpec{
 		Selector:          inferencev1.LabelSelector{MatchLabels: map[inferencev1.LabelKey]inferencev1.LabelValue{names.LabelModelServing: "llm"}},
 		TargetPorts:       []inferencev1.Port{{Number: 8000}},
 		EndpointPickerRef: &inferencev1.EndpointPickerRef{Name: "picker", Port: &inferencev1.Port{Number: 9002}},

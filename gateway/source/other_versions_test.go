@@ -11,7 +11,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -116,7 +115,7 @@ func TestListenerWithAnUnknownListOfFiltersIsRefused(t *testing.T) {
 	t.Parallel()
 	f := newExperimentalFixture(t, "")
 	for _, resource := range []string{"gateways", "listenersets"} {
-		crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: resource + "." + gatewayv1.GroupName}}
+		crd := &apiextensionsv1.CustomResourceDefinition{Name: resource + "." + gatewayv1.GroupName}
 		if err := f.server.Client.Patch(t.Context(), crd, client.RawPatch(types.JSONPatchType, []byte(`[{"op": "add",
 			"path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/listeners/items/properties/filters/properties/connections",
 			"value": {"type": "array", "items": {"type": "string"}}}]`))); err != nil {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/envoyproxy/go-control-plane/pkg/resource/v3"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -26,7 +25,7 @@ func TestOnePodChangesOneAssignment(t *testing.T) {
 		return r
 	}
 	pod := func(name string, labels map[string]string) *corev1.Pod {
-		p := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}, Spec: gangwaytesting.PodTemplate(gangwaytesting.DefaultImage).Spec}
+		p := &corev1.Pod{Name: name, Labels: labels, Spec: gangwaytesting.PodTemplate(gangwaytesting.DefaultImage).Spec}
 		p.Spec.NodeName = "node"
 		return p
 	}
@@ -37,7 +36,7 @@ func TestOnePodChangesOneAssignment(t *testing.T) {
 		class(), gateway("llm", http), entry, vllm, member, pod("other", nil),
 		poolWithLabel("app"), toModel(inferencev1.GroupName, "InferencePool", "pool"),
 		gangwaytesting.Sample().Namespace(f.namespace).Obj(), toModel(workloadv1alpha1.GroupName, "ModelServing", "sample"),
-		&aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "vllm"}, Spec: aiinfrav1alpha1.VLLMServiceSpec{
+		&aiinfrav1alpha1.VLLMService{Name: "vllm", Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: gangwaytesting.DefaultImage, ModelPath: "/models", ModelName: "vllm", Storage: aiinfrav1alpha1.Storage{PVCName: "models", MountPath: "/models"},
 		}}, toModel(aiinfrav1alpha1.GroupName, "VLLMService", "vllm"),
 	)
@@ -78,7 +77,7 @@ func TestInvalidSelectorOfAPoolStopsNoTranslation(t *testing.T) {
 }
 
 func poolWithLabel(key inferencev1.LabelKey) *inferencev1.InferencePool {
-	return &inferencev1.InferencePool{ObjectMeta: metav1.ObjectMeta{Name: "pool"}, Spec: inferencev1.InferencePoolSpec{
+	return &inferencev1.InferencePool{Name: "pool", Spec: inferencev1.InferencePoolSpec{
 		Selector:    inferencev1.LabelSelector{MatchLabels: map[inferencev1.LabelKey]inferencev1.LabelValue{key: "vllm"}},
 		TargetPorts: []inferencev1.Port{{Number: 8000}},
 		EndpointPickerRef: &inferencev1.EndpointPickerRef{

@@ -48,17 +48,17 @@ func TestPolicyWhoseCRDAndSecretArriveLater(t *testing.T) {
 	name, anyRoute := types.NamespacedName{Namespace: f.namespace, Name: "llm"}, func(*ir.Route) bool { return true }
 	f.awaitRoute(name, "served without the CRD", anyRoute)
 
-	f.create(&apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: crd.Name}, Spec: crd.Spec})
-	policy := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "keys"}, Spec: gangwayv1alpha1.TokenPolicySpec{
+	f.create(&apiextensionsv1.CustomResourceDefinition{Name: crd.Name, Spec: crd.Spec})
+	policy := &gangwayv1alpha1.TokenPolicy{Namespace: f.namespace, Name: "keys", Spec: gangwayv1alpha1.TokenPolicySpec{
 		APIKeys: &gangwayv1alpha1.TokenPolicyKeys{Secret: "keys"},
 		TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{
-			LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "HTTPRoute", Name: "a"},
+			Group: gatewayv1.GroupName, Kind: "HTTPRoute", Name: "a",
 		}},
 	}}
 	gangwaytesting.Eventually(t, "the policy is created", func(ctx context.Context) error { return server.Client.Create(ctx, policy) })
 	f.awaitRoute(name, "closed without the Secret", func(r *ir.Route) bool { return r.Closed != "" })
 
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "keys"}, Data: map[string][]byte{"alice": []byte("sk-alice")}}
+	secret := &corev1.Secret{Name: "keys", Data: map[string][]byte{"alice": []byte("sk-alice")}}
 	f.create(secret)
 	f.awaitRoute(name, "guarded", func(r *ir.Route) bool { return r.Closed == "" && len(r.Filters) == 1 })
 	replica := newFixture(t, server, func(o *Options) { o.SettleDelay, o.SettleMax = time.Hour, time.Hour })
@@ -91,8 +91,8 @@ func TestGatewayChangesOnlyTheParametersThatItsClassAllows(t *testing.T) {
 	c.Spec.ParametersRef = &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "class", Namespace: new(gatewayv1.Namespace("system"))}
 	g.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "own"}}
 	r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{c}, Gateways: []*gatewayv1.Gateway{g}, ConfigMaps: []*corev1.ConfigMap{
-		{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "class"}, Data: map[string]string{"proxy": "envoy\n", "replicas": "many"}},
-		{ObjectMeta: metav1.ObjectMeta{Name: "own"}, Data: map[string]string{"proxy": "gangway", "replicas": "3"}},
+		{Namespace: "system", Name: "class", Data: map[string]string{"proxy": "envoy\n", "replicas": "many"}},
+		{Name: "own", Data: map[string]string{"proxy": "gangway", "replicas": "3"}},
 	}}
 	for namespace, want := range map[string]map[string]string{"system": {"proxy": "envoy", "replicas": "3"}, "other": {"replicas": "3"}} {
 		got := parameters(r, namespace)[client.ObjectKeyFromObject(g)]

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -33,9 +32,9 @@ func TestRangesOfTheClusterReachDataPlanes(t *testing.T) {
 	}
 	r.Spec.Rules[0].BackendRefs = backends
 	provider := func(name, endpoint string) *gangwayv1alpha1.AIService {
-		return &gangwayv1alpha1.AIService{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gangwayv1alpha1.AIServiceSpec{Provider: "openai", Model: "m", Endpoint: endpoint}}
+		return &gangwayv1alpha1.AIService{Name: name, Spec: gangwayv1alpha1.AIServiceSpec{Provider: "openai", Model: "m", Endpoint: endpoint}}
 	}
-	parameters := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: f.namespace}, Data: map[string]string{"clusterRanges": "2600:2::/56"}}
+	parameters := &corev1.ConfigMap{Namespace: "default", Name: f.namespace, Data: map[string]string{"clusterRanges": "2600:2::/56"}}
 	// The tests share the API server.
 	create := func(objects ...client.Object) {
 		f.create(objects...)
@@ -59,12 +58,12 @@ func TestRangesOfTheClusterReachDataPlanes(t *testing.T) {
 	await(`["2600:2::/56"]`, "")
 
 	create(&corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Name: f.namespace}, Spec: corev1.NodeSpec{PodCIDRs: []string{"10.1.0.0/24", "2600:1::/64"}},
+		Name: f.namespace, Spec: corev1.NodeSpec{PodCIDRs: []string{"10.1.0.0/24", "2600:1::/64"}},
 		Status: corev1.NodeStatus{Addresses: []corev1.NodeAddress{{Type: corev1.NodeExternalIP, Address: "1.2.3.4"}, {Type: corev1.NodeHostName, Address: "a"}}},
 	})
 	await(`["1.2.3.4/32","2600:1::/64","2600:2::/56"]`, "belongs to the cluster")
 
-	cidr := &networkingv1.ServiceCIDR{ObjectMeta: metav1.ObjectMeta{Name: f.namespace}, Spec: networkingv1.ServiceCIDRSpec{CIDRs: []string{"34.118.224.0/20"}}}
+	cidr := &networkingv1.ServiceCIDR{Name: f.namespace, Spec: networkingv1.ServiceCIDRSpec{CIDRs: []string{"34.118.224.0/20"}}}
 	switch err := server.Client.Create(t.Context(), cidr); {
 	case meta.IsNoMatchError(err):
 		t.Log("This Kubernetes has no ServiceCIDRs, and the translation works without them")
@@ -85,7 +84,7 @@ func rangesAndProblem(r *translate.Result, namespace string) (ranges, problem st
 			}
 		}
 	}
-	return ranges, fmt.Sprint(r.Policies[translate.PolicyName{Kind: "AIService", NamespacedName: types.NamespacedName{Namespace: namespace, Name: "literal"}}])
+	return ranges, fmt.Sprint(r.Policies[translate.PolicyName{Kind: "AIService", Namespace: namespace, Name: "literal"}])
 }
 
 func TestSingleAddressesStandInForRanges(t *testing.T) {

@@ -110,34 +110,33 @@ func (f *fixture) idle() {
 }
 
 func class() *gatewayv1.GatewayClass {
-	return &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}}
+	return &gatewayv1.GatewayClass{Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}}
 }
 
 func gateway(name string, listeners ...gatewayv1.Listener) *gatewayv1.Gateway {
-	return &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.GatewaySpec{GatewayClassName: "gangway", Listeners: listeners}}
+	return &gatewayv1.Gateway{Name: name, Spec: gatewayv1.GatewaySpec{GatewayClassName: "gangway", Listeners: listeners}}
 }
 
 var http = gatewayv1.Listener{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}
 
 func route(name, gateway, service string) *gatewayv1.HTTPRoute {
-	return &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.HTTPRouteSpec{
+	return &gatewayv1.HTTPRoute{Name: name, Spec: gatewayv1.HTTPRouteSpec{
 		CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway)}}},
-		Rules: []gatewayv1.HTTPRouteRule{{BackendRefs: []gatewayv1.HTTPBackendRef{{BackendRef: gatewayv1.BackendRef{
-			BackendObjectReference: gatewayv1.BackendObjectReference{Name: gatewayv1.ObjectName(service), Port: ptr.To(gatewayv1.PortNumber(8000))},
-		}}}}},
+		Rules: []gatewayv1.HTTPRouteRule{{BackendRefs: []gatewayv1.HTTPBackendRef{{
+			Name: gatewayv1.ObjectName(service), Port: ptr.To(gatewayv1.PortNumber(8000))}}}},
 	}}
 }
 
 func service(name string, addresses ...string) (*corev1.Service, *discoveryv1.EndpointSlice) {
 	slice := &discoveryv1.EndpointSlice{
-		ObjectMeta:  metav1.ObjectMeta{Name: name, Labels: map[string]string{discoveryv1.LabelServiceName: name}},
+		Name: name, Labels: map[string]string{discoveryv1.LabelServiceName: name},
 		AddressType: discoveryv1.AddressTypeIPv4,
-		Ports:       []discoveryv1.EndpointPort{{Name: ptr.To(""), Port: ptr.To[int32](8000)}},
+		Ports:       []discoveryv1.EndpointPort{{Name: new(""), Port: ptr.To[int32](8000)}},
 	}
 	for _, a := range addresses {
-		slice.Endpoints = append(slice.Endpoints, discoveryv1.Endpoint{Addresses: []string{a}, NodeName: ptr.To("node")})
+		slice.Endpoints = append(slice.Endpoints, discoveryv1.Endpoint{Addresses: []string{a}, NodeName: new("node")})
 	}
-	return &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 8000}}}}, slice
+	return &corev1.Service{Name: name, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 8000}}}}, slice
 }
 
 // update returns the next configuration of a Gateway.
@@ -200,10 +199,9 @@ func TestGatewayAPIIsInstalledLater(t *testing.T) {
 	subscription := f.store.Subscribe(types.NamespacedName{Namespace: f.namespace, Name: "llm"})
 	defer subscription.Close()
 	update(t, subscription)
-	f.create(&gatewayv1.TCPRoute{ObjectMeta: metav1.ObjectMeta{Name: "tcp"}, Spec: gatewayv1.TCPRouteSpec{
-		Rules: []gatewayv1.TCPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{BackendObjectReference: gatewayv1.BackendObjectReference{
-			Name: "tcp", Port: ptr.To(gatewayv1.PortNumber(8000)),
-		}}}}},
+	f.create(&gatewayv1.TCPRoute{Name: "tcp", Spec: gatewayv1.TCPRouteSpec{
+		Rules: []gatewayv1.TCPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{
+			Name: "tcp", Port: ptr.To(gatewayv1.PortNumber(8000))}}}},
 	}})
 	gangwaytesting.Eventually(f, "the new version of TCPRoute is watched", func(context.Context) error {
 		if n := testutil.ToFloat64(f.metrics.objects.WithLabelValues("TCPRoute")); n != 1 {
@@ -264,7 +262,7 @@ func TestOnlyCertificatesOfListenersAreRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	secret := func(name string) *corev1.Secret {
-		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, Type: corev1.SecretTypeTLS, Data: map[string][]byte{"tls.crt": certificate, "tls.key": key}}
+		return &corev1.Secret{Name: name, Type: corev1.SecretTypeTLS, Data: map[string][]byte{"tls.crt": certificate, "tls.key": key}}
 	}
 	https := gatewayv1.Listener{Name: "https", Port: 443, Protocol: gatewayv1.HTTPSProtocolType, TLS: &gatewayv1.ListenerTLSConfig{
 		CertificateRefs: []gatewayv1.SecretObjectReference{{Name: "used"}},
@@ -320,13 +318,13 @@ func TestReferencedObjectsAreRead(t *testing.T) {
 	}
 	set := func(name, gateway string) *gatewayv1.ListenerSet {
 		l := https(name)
-		return &gatewayv1.ListenerSet{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.ListenerSetSpec{
+		return &gatewayv1.ListenerSet{Name: name, Spec: gatewayv1.ListenerSetSpec{
 			ParentRef: gatewayv1.ParentGatewayReference{Name: gatewayv1.ObjectName(gateway)},
 			Listeners: []gatewayv1.ListenerEntry{{Name: l.Name, Port: l.Port, Protocol: l.Protocol, TLS: l.TLS}},
 		}}
 	}
-	policy := &gatewayv1.BackendTLSPolicy{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: gatewayv1.BackendTLSPolicySpec{
-		TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Kind: "Service", Name: "a"}}},
+	policy := &gatewayv1.BackendTLSPolicy{Name: "a", Spec: gatewayv1.BackendTLSPolicySpec{
+		TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{Kind: "Service", Name: "a"}},
 		Validation: gatewayv1.BackendTLSPolicyValidation{
 			Hostname: "a.example.com", CACertificateRefs: []gatewayv1.LocalObjectReference{{Kind: "ConfigMap", Name: "of-backends"}},
 		},
@@ -335,10 +333,10 @@ func TestReferencedObjectsAreRead(t *testing.T) {
 	f.idle()
 	secrets, configMaps := []string{"for-backends", "of-gateway", "of-set"}, []string{"of-backends", "of-clients", "of-clients-443"}
 	for _, name := range append([]string{"of-other-gateway", "unused"}, secrets...) {
-		f.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		f.create(&corev1.Secret{Name: name})
 	}
 	for _, name := range append([]string{"unused"}, configMaps...) {
-		f.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		f.create(&corev1.ConfigMap{Name: name})
 	}
 	f.idle()
 	if got := namesOf(f.secrets.read); !slices.Equal(got, secrets) {

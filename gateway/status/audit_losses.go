@@ -113,7 +113,7 @@ func (w *Writer) storeHolders(ctx context.Context, g *gatewayv1.Gateway, h *audi
 }
 
 func serviceAccountOf(g *gatewayv1.Gateway) *corev1.ServiceAccount {
-	return &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: g.Namespace, Name: names.DataPlane(g.Name, string(g.Spec.GatewayClassName))}}
+	return &corev1.ServiceAccount{Namespace: g.Namespace, Name: names.DataPlane(g.Name, string(g.Spec.GatewayClassName))}
 }
 
 // publish updates a Gateway's series in the auditProblems metric to match the given reasons.

@@ -53,8 +53,8 @@ func (b auditBed) publishWithEndpoint(url string) {
 func (b auditBed) addPod(name string, ready corev1.ConditionStatus) *corev1.Pod {
 	labels := map[string]string{gatewayv1.GatewayNameLabelKey: "llm", names.LabelManagedBy: names.ManagedByGangway}
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: name, Labels: labels, Finalizers: []string{"example.com/test"}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
+		Namespace: b.ns, Name: name, Labels: labels, Finalizers: []string{"example.com/test"},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
 	}
 	b.create(pod)
 	b.change(pod, func() {
@@ -212,10 +212,9 @@ func TestALossOutlivesItsPod(t *testing.T) {
 	failing := auditlog.State{Enabled: true, Process: "1", Holding: true, Failure: auditlog.Unreachable}
 	b.report("pod-0", recording)
 
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{
+	account := &corev1.ServiceAccount{
 		Namespace: b.ns, Name: names.DataPlane(b.g.Name, string(b.g.Spec.GatewayClassName)),
-		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))},
-	}}
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))}}
 	b.create(account)
 	flushed := b.addPod("flushed", corev1.ConditionTrue)
 	b.report("flushed", failing)
@@ -252,7 +251,7 @@ func TestAuditLogOfAPodThatDoesNotReport(t *testing.T) {
 	b.expectAudit("True Recording")
 
 	// The Pod has been disconnected for almost the five minutes in which its report counts.
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "pod-0"}}
+	lease := &coordinationv1.Lease{Namespace: b.ns, Name: "pod-0"}
 	patch := client.MergeFrom(lease.DeepCopy())
 	lease.Spec.HolderIdentity, lease.Spec.RenewTime = new(""), &metav1.MicroTime{Time: time.Now().Add(-298 * time.Second)}
 	if err := b.client.Patch(t.Context(), lease, patch); err != nil {

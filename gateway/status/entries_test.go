@@ -27,7 +27,7 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 	b := newBed(t)
 	name := types.NamespacedName{Namespace: b.ns, Name: "a"}
 	meta := metav1.ObjectMeta{Namespace: name.Namespace, Name: name.Name}
-	backends := []gatewayv1.BackendRef{{BackendObjectReference: gatewayv1.BackendObjectReference{Name: "a", Port: ptr.To[gatewayv1.PortNumber](80)}}}
+	backends := []gatewayv1.BackendRef{{Name: "a", Port: ptr.To[gatewayv1.PortNumber](80)}}
 
 	httpRoute, grpcRoute := &gatewayv1.HTTPRoute{ObjectMeta: meta}, &gatewayv1.GRPCRoute{ObjectMeta: meta}
 	tlsRoute := &gatewayv1.TLSRoute{ObjectMeta: meta, Spec: gatewayv1.TLSRouteSpec{
@@ -54,7 +54,7 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 	}
 
 	policy := &gatewayv1.BackendTLSPolicy{ObjectMeta: meta, Spec: gatewayv1.BackendTLSPolicySpec{
-		TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Kind: "Service", Name: "a"}}},
+		TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{Kind: "Service", Name: "a"}},
 		Validation: gatewayv1.BackendTLSPolicyValidation{Hostname: "a.example.com", WellKnownCACertificates: ptr.To(gatewayv1.WellKnownCACertificatesSystem)},
 	}}
 	b.create(policy)
@@ -74,13 +74,13 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 	b.create(pool)
 	testEntries(b, pool, &pool.Status.Parents, 32, func(ref gatewayv1.ParentReference, controller gatewayv1.GatewayController, c []metav1.Condition) inferencev1.ParentStatus {
 		return inferencev1.ParentStatus{ParentRef: inferencev1.ParentReference{
-			Group: ptr.To(inferencev1.Group(*ref.Group)), Kind: inferencev1.Kind(*ref.Kind), Name: inferencev1.ObjectName(ref.Name),
+			Group: new(inferencev1.Group(*ref.Group)), Kind: inferencev1.Kind(*ref.Kind), Name: inferencev1.ObjectName(ref.Name),
 		}, ControllerName: inferencev1.ControllerName(controller), Conditions: c}
 	}, func(ours []inferencev1.ParentStatus) *translate.Result {
 		var entries []gatewayv1.RouteParentStatus
 		for _, p := range ours {
 			entries = append(entries, gatewayv1.RouteParentStatus{ParentRef: gatewayv1.ParentReference{
-				Group: ptr.To(gatewayv1.Group(*p.ParentRef.Group)), Kind: ptr.To(gatewayv1.Kind(p.ParentRef.Kind)), Name: gatewayv1.ObjectName(p.ParentRef.Name),
+				Group: new(gatewayv1.Group(*p.ParentRef.Group)), Kind: new(gatewayv1.Kind(p.ParentRef.Kind)), Name: gatewayv1.ObjectName(p.ParentRef.Name),
 			}, ControllerName: gatewayv1.GatewayController(p.ControllerName), Conditions: p.Conditions})
 		}
 		return &translate.Result{InferencePools: map[types.NamespacedName][]gatewayv1.RouteParentStatus{name: entries}}
@@ -104,8 +104,8 @@ func TestKindIsInstalledLater(t *testing.T) {
 	b.expect(b.class, func() []metav1.Condition { return b.class.Status.Conditions }, "Accepted", "True")
 	sharedStatusKind.InstallCRDs(t, kubetest.GatewayAPI)
 	gangwaytesting.Eventually(b, "the status of a UDPRoute", func(context.Context) error {
-		route := &gatewayv1.UDPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "a"}, Spec: gatewayv1.UDPRouteSpec{
-			Rules: []gatewayv1.UDPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{BackendObjectReference: gatewayv1.BackendObjectReference{Name: "a", Port: ptr.To[gatewayv1.PortNumber](80)}}}}},
+		route := &gatewayv1.UDPRoute{Namespace: b.ns, Name: "a", Spec: gatewayv1.UDPRouteSpec{
+			Rules: []gatewayv1.UDPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{Name: "a", Port: ptr.To[gatewayv1.PortNumber](80)}}}},
 		}}
 		if err := b.client.Create(t.Context(), route); err != nil && !apierrors.IsAlreadyExists(err) {
 			return err // It takes a moment until the kind is served.

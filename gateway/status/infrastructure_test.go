@@ -20,7 +20,7 @@ func TestRequestedAddresses(t *testing.T) {
 		b.expect(g, func() []metav1.Condition { return g.Status.Conditions }, "Programmed", want)
 	}
 	expect("False AddressNotUsable: Service llm-gangway does not have these addresses from spec.addresses: 192.0.2.1, 192.0.2.2.")
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm-gangway"}}
+	service := &corev1.Service{Namespace: b.ns, Name: "llm-gangway"}
 	b.change(service, func() {
 		service.Spec.Type = corev1.ServiceTypeLoadBalancer
 		service.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.2"}}

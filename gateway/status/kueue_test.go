@@ -19,8 +19,8 @@ func TestProxyPodsThatKueueHasNotAdmitted(t *testing.T) {
 	}
 	addGated := func(name, queue string) {
 		b.create(&corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: name, Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm", kueuepod.LabelQueue: queue}},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}, SchedulingGates: []corev1.PodSchedulingGate{{Name: kueuepod.Gate}}},
+			Namespace: b.ns, Name: name, Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm", kueuepod.LabelQueue: queue},
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}, SchedulingGates: []corev1.PodSchedulingGate{{Name: kueuepod.Gate}}},
 		})
 	}
 	report, version := b.dataPlane(), b.publish()

@@ -59,7 +59,7 @@ func TestNewLeaderKeepsTheLagWhileTheDataPlaneGetsRequests(t *testing.T) {
 }
 
 func (b *bed) setDataPlaneReady(ready corev1.ConditionStatus) {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "pod-0"}}
+	pod := &corev1.Pod{Namespace: b.ns, Name: "pod-0"}
 	b.change(pod, func() {
 		pod.Status.Phase, pod.Status.Conditions = corev1.PodRunning, []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}}
 	})

@@ -13,13 +13,13 @@ func fromPool(pool *inferencev1.InferencePool) []gatewayv1.RouteParentStatus {
 		entry := gatewayv1.RouteParentStatus{ControllerName: gatewayv1.GatewayController(p.ControllerName), Conditions: p.Conditions}
 		entry.ParentRef.Name = gatewayv1.ObjectName(p.ParentRef.Name)
 		if p.ParentRef.Group != nil {
-			entry.ParentRef.Group = ptr.To(gatewayv1.Group(*p.ParentRef.Group))
+			entry.ParentRef.Group = new(gatewayv1.Group(*p.ParentRef.Group))
 		}
 		if p.ParentRef.Kind != "" {
-			entry.ParentRef.Kind = ptr.To(gatewayv1.Kind(p.ParentRef.Kind))
+			entry.ParentRef.Kind = new(gatewayv1.Kind(p.ParentRef.Kind))
 		}
 		if p.ParentRef.Namespace != "" {
-			entry.ParentRef.Namespace = ptr.To(gatewayv1.Namespace(p.ParentRef.Namespace))
+			entry.ParentRef.Namespace = new(gatewayv1.Namespace(p.ParentRef.Namespace))
 		}
 		entries = append(entries, entry)
 	}
@@ -35,7 +35,7 @@ func setPoolEntries(pool *inferencev1.InferencePool, entries []gatewayv1.RoutePa
 			Namespace: inferencev1.Namespace(ptr.Deref(e.ParentRef.Namespace, "")),
 		}
 		if e.ParentRef.Group != nil {
-			parent.ParentRef.Group = ptr.To(inferencev1.Group(*e.ParentRef.Group))
+			parent.ParentRef.Group = new(inferencev1.Group(*e.ParentRef.Group))
 		}
 		pool.Status.Parents = append(pool.Status.Parents, parent)
 	}

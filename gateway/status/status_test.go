@@ -34,10 +34,10 @@ func TestGatewayClassStatus(t *testing.T) {
 	expect("Accepted", "True Accepted")
 	expect("SupportedVersion", "True SupportedVersion")
 	b.change(b.class, func() {
-		b.class.Spec.ParametersRef = &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "parameters", Namespace: ptr.To(gatewayv1.Namespace(b.ns))}
+		b.class.Spec.ParametersRef = &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: "parameters", Namespace: new(gatewayv1.Namespace(b.ns))}
 	})
 	expect("Accepted", "False InvalidParameters: ConfigMap "+b.ns+"/parameters, in spec.parametersRef of GatewayClass "+b.class.Name+", does not exist")
-	b.create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "parameters"}, Data: map[string]string{"replicas": "3"}})
+	b.create(&corev1.ConfigMap{Namespace: b.ns, Name: "parameters", Data: map[string]string{"replicas": "3"}})
 	expect("Accepted", "True Accepted")
 
 	var supported []features.FeatureName
@@ -48,7 +48,7 @@ func TestGatewayClassStatus(t *testing.T) {
 		t.Errorf("supportedFeatures (-want +got):\n%s", diff)
 	}
 
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "tcproutes." + gatewayv1.GroupName}}
+	crd := &apiextensionsv1.CustomResourceDefinition{Name: "tcproutes." + gatewayv1.GroupName}
 	setVersion := func(version string) {
 		b.get(crd)
 		crd.Annotations[consts.BundleVersionAnnotation] = version
@@ -87,7 +87,7 @@ func TestGatewayStatus(t *testing.T) {
 		g.Status.Listeners[0].Conditions = append(g.Status.Listeners[0].Conditions, foreign)
 	})
 
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm-gangway"}}
+	service := &corev1.Service{Namespace: b.ns, Name: "llm-gangway"}
 	b.change(service, func() { service.Spec.Type = corev1.ServiceTypeLoadBalancer })
 	expect("Programmed", "False AddressNotAssigned: Service llm-gangway is of type LoadBalancer, but no load balancer has assigned an address")
 	b.change(service, func() {
@@ -139,7 +139,7 @@ func TestListenerSetStatus(t *testing.T) {
 	report(b.publish(), "")
 	b.expect(g, func() []metav1.Condition { return g.Status.Conditions }, "Programmed", "True")
 
-	set := &gatewayv1.ListenerSet{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "more"}, Spec: gatewayv1.ListenerSetSpec{
+	set := &gatewayv1.ListenerSet{Namespace: b.ns, Name: "more", Spec: gatewayv1.ListenerSetSpec{
 		ParentRef: gatewayv1.ParentGatewayReference{Name: "llm"},
 		Listeners: []gatewayv1.ListenerEntry{{Name: "http", Port: 8080, Protocol: gatewayv1.HTTPProtocolType}},
 	}}
@@ -181,7 +181,7 @@ func TestListenerWithLateCertificate(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm"}, Type: corev1.SecretTypeTLS,
+		Namespace: b.ns, Name: "llm", Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{corev1.TLSCertKey: certificate, corev1.TLSPrivateKeyKey: key},
 	})
 	version := b.publish()
@@ -205,8 +205,8 @@ func TestRouteStatus(t *testing.T) {
 			b.create(a.Object.(client.Object))
 		}
 	}
-	in.HTTPRoute = &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "qwen"}}
-	in.Service = &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "qwen"}}
+	in.HTTPRoute = &gatewayv1.HTTPRoute{Namespace: b.ns, Name: "qwen"}
+	in.Service = &corev1.Service{Namespace: b.ns, Name: "qwen"}
 	b.get(in.Service)
 	b.publish()
 	gangwaytesting.Eventually(b, "RouteReady", func(context.Context) error {
@@ -258,8 +258,8 @@ func TestNumberOfWrites(t *testing.T) {
 	b.expect(g, func() []metav1.Condition { return g.Status.Conditions }, "Programmed", "True")
 	create := func(name string) {
 		b.create(&gatewayv1.HTTPRoute{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: name},
-			Spec:       gatewayv1.HTTPRouteSpec{CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: "llm"}}}},
+			Namespace: b.ns, Name: name,
+			Spec: gatewayv1.HTTPRouteSpec{CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: "llm"}}}},
 		})
 	}
 	attached := func(count int) {

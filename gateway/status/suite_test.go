@@ -87,7 +87,7 @@ func (f roundTripper) RoundTrip(r *http.Request) (*http.Response, error) { retur
 func newBed(t *testing.T) *bed {
 	b := &bed{T: t, client: sharedStatusKind.Client, ns: sharedStatusKind.Namespace(t, nil), writes: writes{count: map[string]int{}}}
 	b.controller = gatewayv1.GatewayController("example.com/" + b.ns)
-	b.class = &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: b.ns}, Spec: gatewayv1.GatewayClassSpec{ControllerName: b.controller}}
+	b.class = &gatewayv1.GatewayClass{Name: b.ns, Spec: gatewayv1.GatewayClassSpec{ControllerName: b.controller}}
 	b.create(b.class)
 
 	config := rest.CopyConfig(sharedStatusKind.Config)
@@ -150,7 +150,7 @@ func (b *bed) get(o client.Object) {
 // gateway creates a Gateway with the listener http.
 func (b *bed) gateway() *gatewayv1.Gateway {
 	g := &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm"},
+		Namespace: b.ns, Name: "llm",
 		Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: gatewayv1.ObjectName(b.class.Name),
 			Listeners:        []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
@@ -208,22 +208,22 @@ func pointers[T any](items []T) []*T {
 // dataPlane creates the Pod and the Service of the Gateway's data planes.
 func (b *bed) dataPlane() (report func(version, failure string)) {
 	labels := map[string]string{gatewayv1.GatewayNameLabelKey: "llm", names.LabelManagedBy: names.ManagedByGangway}
-	g := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm"}}
+	g := &gatewayv1.Gateway{Namespace: b.ns, Name: "llm"}
 	b.get(g)
 	owners := []metav1.OwnerReference{*metav1.NewControllerRef(g, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))}
 	b.create(
 		&corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "pod-0", Labels: labels},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
+			Namespace: b.ns, Name: "pod-0", Labels: labels,
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy", Image: "proxy"}}},
 		},
 		&corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm-gangway", Labels: labels, OwnerReferences: owners},
-			Spec:       corev1.ServiceSpec{Type: corev1.ServiceTypeClusterIP, Ports: []corev1.ServicePort{{Port: 80}}},
+			Namespace: b.ns, Name: "llm-gangway", Labels: labels, OwnerReferences: owners,
+			Spec: corev1.ServiceSpec{Type: corev1.ServiceTypeClusterIP, Ports: []corev1.ServicePort{{Port: 80}}},
 		},
 		// Another implementation had the Gateway before.
 		&corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "llm-a", Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm"}, OwnerReferences: owners},
-			Spec:       corev1.ServiceSpec{Type: corev1.ServiceTypeClusterIP, Ports: []corev1.ServicePort{{Port: 80}}},
+			Namespace: b.ns, Name: "llm-a", Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm"}, OwnerReferences: owners,
+			Spec: corev1.ServiceSpec{Type: corev1.ServiceTypeClusterIP, Ports: []corev1.ServicePort{{Port: 80}}},
 		},
 	)
 	return func(version, failure string) {

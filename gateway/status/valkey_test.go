@@ -45,7 +45,7 @@ func newStoreBed(t *testing.T) storeBed {
 func (b storeBed) publishWithStore(url string) {
 	r := b.read()
 	r.Policies = []metav1.Object{b.policy.DeepCopy()}
-	r.Secrets = []*corev1.Secret{{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "keys"}, Data: map[string][]byte{"a": []byte("sk-a")}}}
+	r.Secrets = []*corev1.Secret{{Namespace: b.ns, Name: "keys", Data: map[string][]byte{"a": []byte("sk-a")}}}
 	r.Parameters = map[types.NamespacedName]map[string]string{{Namespace: b.ns, Name: "llm"}: {"rateLimitStore": url}}
 	b.translate(r)
 }
@@ -149,7 +149,7 @@ func TestStoreFailureEndsWithTheStoreOrWithTheDataPlane(t *testing.T) {
 // disconnect marks the proxy Pod as having been disconnected for the given duration.
 func (b storeBed) disconnect(ago time.Duration) {
 	b.Helper()
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "pod-0"}}
+	lease := &coordinationv1.Lease{Namespace: b.ns, Name: "pod-0"}
 	patch := client.MergeFrom(lease.DeepCopy())
 	lease.Spec.HolderIdentity, lease.Spec.RenewTime = new(""), &metav1.MicroTime{Time: time.Now().Add(-ago)}
 	if err := b.client.Patch(b.Context(), lease, patch); err != nil {

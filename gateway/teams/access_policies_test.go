@@ -74,7 +74,7 @@ func overlappingSecrets(ids ...string) (secrets []*corev1.Secret) {
 	clients := []string{"alice", "bob", "carol"}
 	for _, id := range ids {
 		namespace, name, _ := strings.Cut(id, "/")
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{}}
+		secret := &corev1.Secret{Namespace: namespace, Name: name, Data: map[string][]byte{}}
 		for _, client := range clients {
 			own := id + "-" + client
 			keys := []string{own}

@@ -184,7 +184,7 @@ func (w *world) pass(m *model, stops bool) (changed bool) {
 	}
 	if m.route != nil {
 		in.HTTPRoute = m.route.DeepCopy()
-		in.HTTPRoute.Status.Parents = w.translated().Routes[translate.RouteName{Kind: "HTTPRoute", NamespacedName: types.NamespacedName{Namespace: m.route.Namespace, Name: m.route.Name}}]
+		in.HTTPRoute.Status.Parents = w.translated().Routes[translate.RouteName{Kind: "HTTPRoute", Namespace: m.route.Namespace, Name: m.route.Name}]
 	}
 	var sequences []action.Sequence
 	ms, v := m.ms.DeepCopy(), m.v.DeepCopy()
@@ -243,7 +243,7 @@ func (w *world) settle() {
 	w.failf("the plans do not come to rest")
 }
 
-var classes = []*gatewayv1.GatewayClass{{ObjectMeta: metav1.ObjectMeta{Name: "own"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}}
+var classes = []*gatewayv1.GatewayClass{{Name: "own", Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}}
 
 func (w *world) translated() *translate.Result {
 	if w.result != nil {

@@ -81,8 +81,8 @@ func measure(b *testing.B, run func(int)) {
 
 // newCluster has one Gateway, HTTPRoutes with a host and two rules each, and Services with two endpoints each.
 func newCluster() *input.Resources {
-	class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: options.ControllerName}}
-	gateway := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "gateway"}}
+	class := &gatewayv1.GatewayClass{Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: options.ControllerName}}
+	gateway := &gatewayv1.Gateway{Namespace: "demo", Name: "gateway"}
 	gateway.Spec.GatewayClassName, gateway.Spec.Listeners = "gangway", []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}}
 	r := &input.Resources{GatewayClasses: []*gatewayv1.GatewayClass{class}, Gateways: []*gatewayv1.Gateway{gateway}}
 	for i := range services {
@@ -113,8 +113,8 @@ func withModels(r *input.Resources) *input.Resources {
 		template.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "hash"
 		for j, e := range r.EndpointSlices[i].Endpoints {
 			r.Pods = append(r.Pods, &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: fmt.Sprint(v.Name, "-", j), Labels: template.Labels},
-				Spec:       template.Spec, Status: corev1.PodStatus{PodIPs: []corev1.PodIP{{IP: e.Addresses[0]}}},
+				Namespace: v.Namespace, Name: fmt.Sprint(v.Name, "-", j), Labels: template.Labels,
+				Spec: template.Spec, Status: corev1.PodStatus{PodIPs: []corev1.PodIP{{IP: e.Addresses[0]}}},
 			})
 		}
 	}
@@ -122,7 +122,7 @@ func withModels(r *input.Resources) *input.Resources {
 }
 
 func newRoute(i int) *gatewayv1.HTTPRoute {
-	route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("route-", i), CreationTimestamp: metav1.Unix(int64(i/50), 0)}}
+	route := &gatewayv1.HTTPRoute{Namespace: "demo", Name: fmt.Sprint("route-", i), CreationTimestamp: metav1.Unix(int64(i/50), 0)}
 	route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
 	route.Spec.Hostnames = []gatewayv1.Hostname{gatewayv1.Hostname(fmt.Sprintf("model-%d.example.com", i))}
 	for _, path := range []string{"/v1/models", "/v1"} {

@@ -41,7 +41,7 @@ func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 		"keepAlive: {}":          "is accepted. spec.keepAlive has no effect",
 		"sessionPersistence: {}": sessions.OnEnvoy,
 	} {
-		r, p := largeCluster(1, 1), &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "demo"}}
+		r, p := largeCluster(1, 1), &gangwayv1alpha1.BackendLBPolicy{Namespace: "demo"}
 		if err := yaml.UnmarshalStrict([]byte(spec), &p.Spec); err != nil {
 			t.Fatal(err)
 		}

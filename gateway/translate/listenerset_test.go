@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -15,12 +14,12 @@ import (
 // addListenerSets adds ListenerSets with 10 listeners for HTTPS each to a Gateway.
 func addListenerSets(r *input.Resources, gateway gatewayv1.ObjectName, count int) {
 	for i := range count {
-		s := &gatewayv1.ListenerSet{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("set-", i)}}
+		s := &gatewayv1.ListenerSet{Namespace: "demo", Name: fmt.Sprint("set-", i)}
 		s.Spec.ParentRef.Name = gateway
 		for j := range 10 {
 			s.Spec.Listeners = append(s.Spec.Listeners, gatewayv1.ListenerEntry{
 				Name: gatewayv1.SectionName(fmt.Sprint("l", j)), Port: 443, Protocol: gatewayv1.HTTPSProtocolType,
-				Hostname: ptr.To(gatewayv1.Hostname(fmt.Sprintf("%d.team-%d.example.com", j, i))),
+				Hostname: new(gatewayv1.Hostname(fmt.Sprintf("%d.team-%d.example.com", j, i))),
 				TLS:      &gatewayv1.ListenerTLSConfig{CertificateRefs: []gatewayv1.SecretObjectReference{{Name: "certificate"}}},
 			})
 		}

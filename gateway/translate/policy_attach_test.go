@@ -40,7 +40,7 @@ func policyRefs(paths ...string) []gatewayv1.LocalPolicyTargetReferenceWithSecti
 
 // guard returns a policy with a limit, and with the keys of a Secret unless that is "".
 func guard(name, secret string, targets ...string) *gangwayv1alpha1.TokenPolicy {
-	p := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name}}
+	p := &gangwayv1alpha1.TokenPolicy{Namespace: "demo", Name: name}
 	p.Spec.TargetRefs, p.Spec.RequestsPerMinute = policyRefs(targets...), 10
 	if secret != "" {
 		p.Spec.APIKeys = &gangwayv1alpha1.TokenPolicyKeys{Secret: secret}
@@ -133,8 +133,8 @@ func TestAGatewayKeepsTheKeysOfATargetThatIsGone(t *testing.T) {
 func TestAnotherRangeOfTheClusterTranslatesOnlyProviders(t *testing.T) {
 	r, translator := largeCluster(2, 1), New(Options{ControllerName: controllerName})
 	provider := &gangwayv1alpha1.AIService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "a"},
-		Spec:       gangwayv1alpha1.AIServiceSpec{Provider: "openai", Model: "m", Endpoint: "https://1.2.3.4"},
+		Namespace: "demo", Name: "a",
+		Spec: gangwayv1alpha1.AIServiceSpec{Provider: "openai", Model: "m", Endpoint: "https://1.2.3.4"},
 	}
 	ref := &r.HTTPRoutes[0].Spec.Rules[0].BackendRefs[0]
 	ref.Group, ref.Kind, ref.Name = new(gatewayv1.Group("gangway.dev")), new(gatewayv1.Kind("AIService")), "a"
@@ -179,8 +179,8 @@ func TestAChangeAmongManyRoutesTranslatesOnlyItsTargets(t *testing.T) {
 
 	rival := r.HTTPRoutes[9].Spec
 	r.GRPCRoutes = []*gatewayv1.GRPCRoute{{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "oldest"},
-		Spec:       gatewayv1.GRPCRouteSpec{CommonRouteSpec: rival.CommonRouteSpec, Hostnames: rival.Hostnames, Rules: make([]gatewayv1.GRPCRouteRule, 1)},
+		Namespace: "demo", Name: "oldest",
+		Spec: gatewayv1.GRPCRouteSpec{CommonRouteSpec: rival.CommonRouteSpec, Hostnames: rival.Hostnames, Rules: make([]gatewayv1.GRPCRouteRule, 1)},
 	}}
 	step("a route wins a conflict", 1)
 	r.HTTPRoutes = slices.Clone(r.HTTPRoutes)

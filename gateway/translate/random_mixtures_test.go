@@ -73,7 +73,7 @@ func newMixture(t *testing.T, seed uint64, cases []*input.Resources) *mixture {
 		m.options.Limits = Limits{Routes: 5, RoutesPerListener: 4, Endpoints: 8}
 	}
 	w.Gateways = append(w.Gateways, &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "models", UID: "models"},
+		Namespace: "demo", Name: "models", UID: "models",
 		Spec: gatewayv1.GatewaySpec{GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{
 			{Name: "all", Port: 80, Protocol: gatewayv1.HTTPProtocolType},
 			{Name: "b", Port: 80, Protocol: gatewayv1.HTTPProtocolType, Hostname: new(gatewayv1.Hostname("b.example.com"))},
@@ -104,7 +104,7 @@ func (m *mixture) change() string {
 func (m *mixture) changeRouteOnSharedHost() string {
 	w := m.randomWorld
 	name := pick(w, "m1", "m2", "m3", "m4", "m5")
-	r := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name, CreationTimestamp: metav1.Unix(w.Int64N(3), 0)}}
+	r := &gatewayv1.HTTPRoute{Namespace: "demo", Name: name, CreationTimestamp: metav1.Unix(w.Int64N(3), 0)}
 	r.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "models", SectionName: pick(w, nil, new(gatewayv1.SectionName("all")))}}
 	r.Spec.Hostnames = []gatewayv1.Hostname{pick[gatewayv1.Hostname](w, "*.com", "*.example.com", "a.example.com", "a.example.com", "b.example.com")}
 	match := gatewayv1.HTTPRouteMatch{Path: &gatewayv1.HTTPPathMatch{Value: new(pick(w, "/", "/v1", "/v1/completions"))}}
@@ -116,7 +116,7 @@ func (m *mixture) changeRouteOnSharedHost() string {
 	ref.Name = gatewayv1.ObjectName(pick(w, name, name, "m1"))
 	r.Spec.Rules = []gatewayv1.HTTPRouteRule{{Matches: []gatewayv1.HTTPRouteMatch{match}, BackendRefs: []gatewayv1.HTTPBackendRef{ref}}}
 	if w.IntN(3) > 0 {
-		model := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name, UID: types.UID(name)}}
+		model := &aiinfrav1alpha1.VLLMService{Namespace: "demo", Name: name, UID: types.UID(name)}
 		r.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(model, aiinfrav1alpha1.GroupVersion.WithKind(objectindex.VLLMService))}
 		r.Annotations = map[string]string{
 			routerules.AnnotationAliases: `{"x": "z"}`, routerules.AnnotationWeight: pick(w, "", "1", "9"), routerules.AnnotationFallback: pick(w, "", "x", "y"),

@@ -40,7 +40,7 @@ func TestChangesGiveTheSameResultAsNewTranslation(t *testing.T) {
 		w := &randomWorld{Rand: rand.New(rand.NewPCG(seed, 0)), Resources: readResources(t, "testdata/cluster.yaml"), connections: seed%4 == 1}
 		w.certificate = w.Secrets[0].Data
 		for _, name := range []string{"a", "b", "c"} {
-			w.VLLMServices = append(w.VLLMServices, &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name}})
+			w.VLLMServices = append(w.VLLMServices, &aiinfrav1alpha1.VLLMService{Namespace: "demo", Name: name})
 		}
 		translator := New(options)
 		last := &Result{}
@@ -223,10 +223,10 @@ func BenchmarkTranslate(b *testing.B) {
 // useModels replaces the Services by VLLMServices with as many Pods.
 func useModels(r *input.Resources) {
 	for _, s := range r.EndpointSlices {
-		r.VLLMServices = append(r.VLLMServices, &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: s.Name}})
+		r.VLLMServices = append(r.VLLMServices, &aiinfrav1alpha1.VLLMService{Namespace: s.Namespace, Name: s.Name})
 		for i, e := range s.Endpoints {
 			r.Pods = append(r.Pods, &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: fmt.Sprintf("%s-%d", s.Name, i), Labels: map[string]string{names.LabelVLLMService: s.Name}},
+				Namespace: s.Namespace, Name: fmt.Sprintf("%s-%d", s.Name, i), Labels: map[string]string{names.LabelVLLMService: s.Name},
 				Status: corev1.PodStatus{
 					PodIPs:     []corev1.PodIP{{IP: e.Addresses[0]}},
 					Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}},
@@ -247,33 +247,33 @@ func useModels(r *input.Resources) {
 // largeCluster has one Gateway with HTTPRoutes for different hosts.
 func largeCluster(routes, services int) *input.Resources {
 	r := &input.Resources{
-		GatewayClasses: []*gatewayv1.GatewayClass{{ObjectMeta: metav1.ObjectMeta{Name: "gangway"}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}}},
-		Gateways: []*gatewayv1.Gateway{{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "gateway"}, Spec: gatewayv1.GatewaySpec{
+		GatewayClasses: []*gatewayv1.GatewayClass{{Name: "gangway", Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}}},
+		Gateways: []*gatewayv1.Gateway{{Namespace: "demo", Name: "gateway", Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 		}}},
 	}
 	for i := range services {
 		name := fmt.Sprint("service-", i)
 		r.Services = append(r.Services, &corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name},
-			Spec:       corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
+			Namespace: "demo", Name: name,
+			Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}},
 		})
 		r.EndpointSlices = append(r.EndpointSlices, &discoveryv1.EndpointSlice{
-			ObjectMeta:  metav1.ObjectMeta{Namespace: "demo", Name: name, Labels: map[string]string{discoveryv1.LabelServiceName: name}},
+			Namespace: "demo", Name: name, Labels: map[string]string{discoveryv1.LabelServiceName: name},
 			AddressType: discoveryv1.AddressTypeIPv4,
 			Ports:       []discoveryv1.EndpointPort{{Port: ptr.To[int32](8000)}},
 			Endpoints:   []discoveryv1.Endpoint{{Addresses: []string{fmt.Sprintf("10.0.%d.%d", i/250, i%250)}}, {Addresses: []string{fmt.Sprintf("10.1.%d.%d", i/250, i%250)}}},
 		})
 	}
 	for i := range routes {
-		route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("route-", i), CreationTimestamp: metav1.NewTime(time.Unix(int64(i%100), 0))}}
+		route := &gatewayv1.HTTPRoute{Namespace: "demo", Name: fmt.Sprint("route-", i), CreationTimestamp: metav1.NewTime(time.Unix(int64(i%100), 0))}
 		route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
 		route.Spec.Hostnames = []gatewayv1.Hostname{gatewayv1.Hostname(fmt.Sprintf("model-%d.example.com", i))}
 		for _, path := range []string{"/v1/models", "/v1"} {
 			var ref gatewayv1.HTTPBackendRef
 			ref.Name, ref.Port = gatewayv1.ObjectName(fmt.Sprint("service-", i%services)), ptr.To[int32](80)
 			route.Spec.Rules = append(route.Spec.Rules, gatewayv1.HTTPRouteRule{
-				Matches:     []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{Value: ptr.To(path)}}},
+				Matches:     []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{Value: new(path)}}},
 				BackendRefs: []gatewayv1.HTTPBackendRef{ref},
 			})
 		}

@@ -74,8 +74,8 @@ func (w *randomWorld) change() string {
 			return put(w, &w.BackendTLSPolicies, w.policy(meta))
 		}
 		return put(w, &w.ConfigMaps, &corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "ca"},
-			Data:       map[string]string{"ca.crt": pick(w, "", string(w.certificate[corev1.TLSCertKey]))},
+			Namespace: namespace, Name: "ca",
+			Data: map[string]string{"ca.crt": pick(w, "", string(w.certificate[corev1.TLSCertKey]))},
 		})
 	case 1:
 		return put(w, &w.ReferenceGrants, &gatewayv1.ReferenceGrant{ObjectMeta: meta, Spec: gatewayv1.ReferenceGrantSpec{
@@ -87,16 +87,16 @@ func (w *randomWorld) change() string {
 			{Port: pick[int32](w, 80, 80, 81), Name: pick(w, "", "", "http")}, {Port: 80, Name: "udp", Protocol: corev1.ProtocolUDP},
 		}}})
 	case 3:
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "certificate"}}
+		secret := &corev1.Secret{Namespace: namespace, Name: "certificate"}
 		if w.IntN(3) > 0 {
 			secret.Data = w.certificate
 		}
 		return put(w, &w.Secrets, secret)
 	case 4:
 		meta.Name = namespace
-		return put(w, &w.Namespaces, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace, Labels: map[string]string{"team": pick(w, "models", "web")}}})
+		return put(w, &w.Namespaces, &corev1.Namespace{Name: namespace, Labels: map[string]string{"team": pick(w, "models", "web")}})
 	case 5, 6:
-		slice := &discoveryv1.EndpointSlice{ObjectMeta: meta, AddressType: discoveryv1.AddressTypeIPv4, Ports: []discoveryv1.EndpointPort{{Port: ptr.To[int32](8000)}, {Port: ptr.To[int32](9000), Name: ptr.To("http")}, {Port: ptr.To[int32](9001), Name: ptr.To("udp"), Protocol: ptr.To(corev1.ProtocolUDP)}}}
+		slice := &discoveryv1.EndpointSlice{ObjectMeta: meta, AddressType: discoveryv1.AddressTypeIPv4, Ports: []discoveryv1.EndpointPort{{Port: ptr.To[int32](8000)}, {Port: ptr.To[int32](9000), Name: new("http")}, {Port: ptr.To[int32](9001), Name: new("udp"), Protocol: ptr.To(corev1.ProtocolUDP)}}}
 		slice.Labels = map[string]string{discoveryv1.LabelServiceName: pick(w, "a", "b", "c")}
 		for i := range w.IntN(6) {
 			slice.Endpoints = append(slice.Endpoints, discoveryv1.Endpoint{Addresses: []string{fmt.Sprintf("10.0.%d.%d", w.IntN(3), i)}})
@@ -133,7 +133,7 @@ func (w *randomWorld) changeRoute(meta metav1.ObjectMeta) string {
 	case 0, 1:
 		grpc := &gatewayv1.GRPCRoute{ObjectMeta: r.ObjectMeta, Spec: gatewayv1.GRPCRouteSpec{CommonRouteSpec: r.Spec.CommonRouteSpec, Hostnames: r.Spec.Hostnames}}
 		rule := gatewayv1.GRPCRouteRule{Matches: []gatewayv1.GRPCRouteMatch{{Method: &gatewayv1.GRPCMethodMatch{
-			Service: pick(w, nil, ptr.To("chat.Chat"), ptr.To("chat(")), Method: pick(w, nil, ptr.To("Ask")),
+			Service: pick(w, nil, new("chat.Chat"), new("chat(")), Method: pick(w, nil, new("Ask")),
 			Type: pick(w, nil, ptr.To(gatewayv1.GRPCMethodMatchRegularExpression)),
 		}}}}
 		for _, ref := range refs {
@@ -162,7 +162,7 @@ func (w *randomWorld) gateway(meta metav1.ObjectMeta) *gatewayv1.Gateway {
 	g := &gatewayv1.Gateway{ObjectMeta: meta, Spec: gatewayv1.GatewaySpec{GatewayClassName: pick[gatewayv1.ObjectName](w, "gangway", "gangway", "gangway", "other")}}
 	g.Spec.Listeners = w.listeners()
 	g.Spec.AllowedListeners = &gatewayv1.AllowedListeners{Namespaces: &gatewayv1.ListenerNamespaces{
-		From: ptr.To(pick(w, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromSame)),
+		From: new(pick(w, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromSame)),
 	}}
 	if w.IntN(3) == 0 {
 		g.Spec.TLS = &gatewayv1.GatewayTLSConfig{
@@ -206,7 +206,7 @@ func (w *randomWorld) listeners() []gatewayv1.Listener {
 			Protocol: pick(w, gatewayv1.HTTPProtocolType, gatewayv1.TLSProtocolType, gatewayv1.TCPProtocolType, gatewayv1.UDPProtocolType, "SCTP"),
 			Hostname: pick(w, nil, ptr.To[gatewayv1.Hostname]("*.example.com"), ptr.To[gatewayv1.Hostname]("a.example.com")),
 			AllowedRoutes: &gatewayv1.AllowedRoutes{Namespaces: &gatewayv1.RouteNamespaces{
-				From:     ptr.To(pick(w, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromSame, gatewayv1.NamespacesFromSelector)),
+				From:     new(pick(w, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromAll, gatewayv1.NamespacesFromSame, gatewayv1.NamespacesFromSelector)),
 				Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"team": "web"}},
 			}},
 		}
@@ -231,7 +231,7 @@ func (w *randomWorld) route(meta metav1.ObjectMeta) *gatewayv1.HTTPRoute {
 	for range 1 + w.IntN(3) {
 		r.Spec.ParentRefs = append(r.Spec.ParentRefs, gatewayv1.ParentReference{
 			Kind:        pick(w, nil, nil, ptr.To[gatewayv1.Kind](objectindex.ListenerSet)),
-			Namespace:   ptr.To(pick[gatewayv1.Namespace](w, "demo", "other")),
+			Namespace:   new(pick[gatewayv1.Namespace](w, "demo", "other")),
 			Name:        pick[gatewayv1.ObjectName](w, "a", "b", "c"),
 			SectionName: pick(w, nil, nil, ptr.To[gatewayv1.SectionName]("l1")),
 			Port:        pick(w, nil, nil, ptr.To[int32](80)),
@@ -245,7 +245,7 @@ func (w *randomWorld) route(meta metav1.ObjectMeta) *gatewayv1.HTTPRoute {
 		return r
 	}
 	for range 1 + w.IntN(3) {
-		rule := gatewayv1.HTTPRouteRule{Matches: []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{Value: ptr.To(pick(w, "/", "/v1", "/v1/models"))}}}}
+		rule := gatewayv1.HTTPRouteRule{Matches: []gatewayv1.HTTPRouteMatch{{Path: &gatewayv1.HTTPPathMatch{Value: new(pick(w, "/", "/v1", "/v1/models"))}}}}
 		for range 1 + w.IntN(2) {
 			var ref gatewayv1.HTTPBackendRef
 			ref.Name, ref.Port = pick[gatewayv1.ObjectName](w, "a", "b", "c"), ptr.To[int32](80)

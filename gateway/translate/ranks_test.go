@@ -172,7 +172,7 @@ func TestARolloutToAnotherLayoutPortAndName(t *testing.T) {
 }
 
 func (r *rollout) policy(spec string) *gangwayv1alpha1.BackendLBPolicy {
-	p := &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "llm"}}
+	p := &gangwayv1alpha1.BackendLBPolicy{Namespace: "demo", Name: "llm"}
 	r.parse("{targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: llm}], "+spec+"}", &p.Spec)
 	return p
 }

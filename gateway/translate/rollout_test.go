@@ -89,7 +89,7 @@ func (r *rollout) input() route.Input {
 func (r *rollout) writeService() { r.Services = []*corev1.Service{route.Service(r.input())} }
 
 func (r *rollout) writeRoutes() {
-	in, direct := r.input(), &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "direct"}}
+	in, direct := r.input(), &gatewayv1.HTTPRoute{Namespace: "demo", Name: "direct"}
 	group, _, _ := strings.Cut(in.Owner.APIVersion, "/")
 	r.parse(fmt.Sprintf("{parentRefs: [{name: gateway}], hostnames: [direct.example.com], rules: [{backendRefs: [{group: %s, kind: %s, name: llm}]}]}", group, r.kind), &direct.Spec)
 	r.HTTPRoutes = []*gatewayv1.HTTPRoute{route.HTTPRoute(in), direct}
@@ -100,7 +100,7 @@ func (r *rollout) start() *corev1.Pod {
 	var pod *corev1.Pod
 	if r.kind == aiinfrav1alpha1.VLLMServiceKind {
 		template := vllm.Deployment(r.VLLMServices[0]).Spec.Template
-		pod = &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: fmt.Sprint("llm-", len(r.Pods)), Labels: template.Labels}, Spec: template.Spec}
+		pod = &corev1.Pod{Namespace: "demo", Name: fmt.Sprint("llm-", len(r.Pods)), Labels: template.Labels, Spec: template.Spec}
 	} else {
 		ms := r.observe()
 		pod = children.Pod(ms, revision.TemplateOf(ms), ms.Status.UpdateRevision, children.PodID{Group: len(r.Pods), Role: "server"})
@@ -137,7 +137,7 @@ func (r *rollout) translate() *ir.Snapshot {
 	r.t.Helper()
 	port := r.Services[0].Spec.Ports[0]
 	slice := &discoveryv1.EndpointSlice{
-		ObjectMeta:  metav1.ObjectMeta{Namespace: "demo", Name: "llm", Labels: map[string]string{discoveryv1.LabelServiceName: "llm"}},
+		Namespace: "demo", Name: "llm", Labels: map[string]string{discoveryv1.LabelServiceName: "llm"},
 		AddressType: discoveryv1.AddressTypeIPv4, Ports: []discoveryv1.EndpointPort{{Name: &port.Name, Port: &port.Port}},
 	}
 	for _, pod := range r.Pods {

@@ -152,8 +152,8 @@ func withBoundClaim(ms *workloadv1alpha1.ModelServing) weightsjob.Observed {
 		return weightsjob.Observed{}
 	}
 	return weightsjob.Observed{Claim: &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: ms.Spec.Weights.ClaimName},
-		Status:     corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound, AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}},
+		Namespace: ms.Namespace, Name: ms.Spec.Weights.ClaimName,
+		Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound, AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}},
 	}}
 }
 

@@ -10,7 +10,6 @@ import (
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
@@ -60,13 +59,13 @@ func install(t *testing.T, v version) *installation {
 		api.InstallCRDFiles(t, filepath.Join(v.source, "config/crd/bases"))
 	}
 	for _, o := range []client.Object{
-		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: gangwayNamespace}},
-		&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: gangwayClass}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}},
+		&corev1.Namespace{Name: gangwayNamespace},
+		&gatewayv1.GatewayClass{Name: gangwayClass, Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}},
 	} {
 		noError(t, api.Client.Create(t.Context(), o))
 	}
 	api.Store(t, &schedulingv1beta1.Queue{
-		ObjectMeta: metav1.ObjectMeta{Name: "default", UID: "default"}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen},
+		Name: "default", UID: "default", Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen},
 	})
 
 	g := &installation{version: v, api: api, xds: gangwaytesting.FreeAddress(t)}

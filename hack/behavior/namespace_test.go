@@ -43,7 +43,7 @@ type namespace struct {
 // apply creates a namespace with a kubelet. All manifests must pass admission.
 func (g *installation) apply(t *testing.T, name string, manifests []*unstructured.Unstructured) *namespace {
 	t.Helper()
-	noError(t, g.api.Client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))
+	noError(t, g.api.Client.Create(t.Context(), &corev1.Namespace{Name: name}))
 	kubetest.StartKubelet(t, g.api, name, time.Now)
 	ns := &namespace{installation: g, name: name, manifests: manifests}
 	for _, o := range manifests {
@@ -203,9 +203,7 @@ func (ns *namespace) publishEndpoints(ctx context.Context, t *testing.T, service
 		return err
 	}
 	slice := &discoveryv1.EndpointSlice{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: ns.name, Name: service.Name, UID: uuid.NewUUID(), Labels: map[string]string{discoveryv1.LabelServiceName: service.Name},
-		},
+		Namespace: ns.name, Name: service.Name, UID: uuid.NewUUID(), Labels: map[string]string{discoveryv1.LabelServiceName: service.Name},
 		AddressType: discoveryv1.AddressTypeIPv4,
 	}
 	for _, port := range service.Spec.Ports {

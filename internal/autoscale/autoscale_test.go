@@ -21,9 +21,9 @@ type model struct {
 
 func newModel(replicas int) *model {
 	return &model{
-		Policy:      Policy{Min: 1, Max: 1000, Target: 24, Delay: 5 * time.Minute},
-		Observation: Observation{Time: time.Unix(1, 0), Complete: true, Replicas: replicas, Serving: replicas},
-		memory:      Fresh(),
+		Min: 1, Max: 1000, Target: 24, Delay: 5 * time.Minute,
+		Time: time.Unix(1, 0), Complete: true, Replicas: replicas, Serving: replicas,
+		memory: Fresh(),
 	}
 }
 

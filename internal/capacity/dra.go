@@ -175,9 +175,7 @@ const kindClaim = "resourceclaim"
 // resources. It has the highest priority, so it cannot be preempted.
 func placeholder(claim *resourcev1.ResourceClaim) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: claim.Namespace, OwnerReferences: []metav1.OwnerReference{{Kind: kindClaim, Name: claim.Name, Controller: new(true)}},
-		},
+		Namespace: claim.Namespace, OwnerReferences: []metav1.OwnerReference{{Kind: kindClaim, Name: claim.Name, Controller: new(true)}},
 		Spec: corev1.PodSpec{Priority: new(int32(math.MaxInt32))},
 	}
 }

@@ -30,7 +30,7 @@ type draCluster struct {
 }
 
 func newDRACluster(all ...*resourcev1.ResourceSlice) *draCluster {
-	c := &draCluster{Objects: nvidia.Objects{Classes: nvidia.Classes()}, unread: func(*capacity.DRAObjects) {}}
+	c := &draCluster{Classes: nvidia.Classes(), unread: func(*capacity.DRAObjects) {}}
 	for _, slice := range all {
 		c.Slices, c.nodes = append(c.Slices, *slice), append(c.nodes, nodes(1, "")...)
 		c.nodes[len(c.nodes)-1].Name = *slice.Spec.NodeName
@@ -57,7 +57,7 @@ func (c *draCluster) hold(name, node, deviceNames string, models ...string) *res
 }
 
 func (c *draCluster) quota(hard string) {
-	c.rules.Quotas = []corev1.ResourceQuota{{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "gpus"}, Spec: corev1.ResourceQuotaSpec{Hard: resources(hard)}}}
+	c.rules.Quotas = []corev1.ResourceQuota{{Namespace: "team", Name: "gpus", Spec: corev1.ResourceQuotaSpec{Hard: resources(hard)}}}
 }
 
 func (c *draCluster) view() capacity.View {
@@ -314,7 +314,7 @@ func TestDRAIsCountedLikeTheDevicePlugin(t *testing.T) {
 				})
 				owners := []metav1.OwnerReference{{Kind: "Pod", Name: pending.Name, Controller: new(true)}}
 				objects.Claims = append(objects.Claims, resourcev1.ResourceClaim{
-					ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "pending", OwnerReferences: owners}, Spec: objects.Templates[template].Spec.Spec,
+					Namespace: "team", Name: "pending", OwnerReferences: owners, Spec: objects.Templates[template].Spec.Spec,
 				})
 				cluster.rules.DRA = capacity.NewDRA(objects.Read(), cluster.pods)
 			}

@@ -22,7 +22,7 @@ const gpu = "nvidia.com/gpu"
 // resources reads such as "gpu=8 cpu=32".
 func resources(text string) corev1.ResourceList {
 	list := corev1.ResourceList{}
-	for _, field := range strings.Fields(text) {
+	for field := range strings.FieldsSeq(text) {
 		name, value, _ := strings.Cut(field, "=")
 		if name == "gpu" {
 			name = gpu
@@ -45,8 +45,8 @@ func nodes(n int, offers string, edits ...func(*corev1.Node)) []corev1.Node {
 
 func podOf(model, limits string) corev1.Pod {
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Labels: map[string]string{podmeta.LabelModelServing: model}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: resources(limits)}}}},
+		Namespace: "team", Labels: map[string]string{podmeta.LabelModelServing: model},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: resources(limits)}}}},
 	}
 }
 
@@ -132,7 +132,7 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 		}},
 		"a static Pod is on each node, and cannot be stopped": {
 			nodes: nodes(1, ""), gang: gang(1, "cpu=32"), pods: each(running("", "cpu=100m", 0), func(p *corev1.Pod) {
-				p.Name, p.OwnerReferences = "kube-proxy", []metav1.OwnerReference{{Kind: "Node", Controller: ptr.To(true)}}
+				p.Name, p.OwnerReferences = "kube-proxy", []metav1.OwnerReference{{Kind: "Node", Controller: new(true)}}
 			}), want: []string{
 				"CPU", "the only matching node has 31900m of 32 cpu free, but 32 are needed", "pod/kube-proxy is using 100m",
 				"add nodes with 32 cpu that the Pods can be scheduled on | lower the Pods' cpu requests to 31900m",
@@ -299,7 +299,7 @@ func TestVerdicts(t *testing.T) {
 			}}
 		})},
 		"a claim": {nodes: nodes(1, ""), want: capacity.Fits, notCounted: []string{"volumes"}, gang: gang(1, "", func(p *corev1.Pod) {
-			p.Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
+			p.Spec.Volumes = []corev1.Volume{{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}
 		})},
 		"a priority may preempt": {
 			nodes: nodes(1, "gpu=1"), pods: running("a", "gpu=1", 0), gang: gang(1, "gpu=1", urgent),
@@ -437,9 +437,9 @@ func TestOwnerOf(t *testing.T) {
 		{"StatefulSet", "big-0", map[string]string{"leaderworkerset.sigs.k8s.io/name": "big"}, "leaderworkerset/big"},
 		{"Job", "train", nil, "job/train"},
 	} {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "p", Labels: c.labels}}
+		pod := &corev1.Pod{Name: "p", Labels: c.labels}
 		if c.kind != "" {
-			pod.OwnerReferences = []metav1.OwnerReference{{Kind: c.kind, Name: c.name, Controller: ptr.To(true)}}
+			pod.OwnerReferences = []metav1.OwnerReference{{Kind: c.kind, Name: c.name, Controller: new(true)}}
 		}
 		if got := capacity.OwnerOf(pod).String(); got != c.want {
 			t.Errorf("got %s, want %s", got, c.want)

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 )
@@ -31,7 +30,7 @@ func randomCluster(random *rand.Rand) (*capacity.Cluster, []corev1.Pod) {
 	var rules capacity.Rules
 	if random.IntN(2) == 0 {
 		hard := resources(fmt.Sprintf("requests.%s=%d", gpu, 3+random.IntN(8)))
-		rules.Quotas = []corev1.ResourceQuota{{ObjectMeta: metav1.ObjectMeta{Namespace: "team"}, Spec: corev1.ResourceQuotaSpec{Hard: hard}}}
+		rules.Quotas = []corev1.ResourceQuota{{Namespace: "team", Spec: corev1.ResourceQuotaSpec{Hard: hard}}}
 	}
 	c := capacity.New(all, pods)
 	c.Limits = capacity.NewLimits(rules, pods)

@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/podmeta"
@@ -34,7 +33,7 @@ func (l *limited) cluster() *capacity.Cluster {
 }
 
 func (l *limited) quota(hard string) *corev1.ResourceQuota {
-	l.Quotas = []corev1.ResourceQuota{{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "gpus"}, Spec: corev1.ResourceQuotaSpec{Hard: resources(hard)}}}
+	l.Quotas = []corev1.ResourceQuota{{Namespace: "team", Name: "gpus", Spec: corev1.ResourceQuotaSpec{Hard: resources(hard)}}}
 	return &l.Quotas[0]
 }
 
@@ -46,7 +45,7 @@ func (l *limited) quotaForClass(operator corev1.ScopeSelectorOperator, values ..
 // queue puts both models into the queue research, and returns the gang of the model old.
 func (l *limited) queue(capability string) *capacity.Gang {
 	l.Queues = []capacity.Queue{{Name: "research", Descendants: []string{"child"}, Capability: resources(capability)}}
-	l.Gangs = []capacity.Gang{{NamespacedName: types.NamespacedName{Namespace: "team", Name: "old"}, Queue: "research", IsAdmitted: true, FollowsPods: true}}
+	l.Gangs = []capacity.Gang{{Namespace: "team", Name: "old", Queue: "research", IsAdmitted: true, FollowsPods: true}}
 	l.old.Spec.SchedulerName, l.old.Annotations = "volcano", map[string]string{podmeta.AnnotationGroupName: "old"}
 	l.asked.Spec.SchedulerName, l.asked.Annotations = "volcano", map[string]string{podmeta.AnnotationQueue: "research"}
 	return &l.Gangs[0]

@@ -23,7 +23,7 @@ func TestRoomToMove(t *testing.T) {
 	gated := func(pod *corev1.Pod) { pod.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: "kueue"}} }
 	inQueue := func(pod *corev1.Pod) { pod.Spec.SchedulerName = podmeta.SchedulerVolcano }
 	withClaim := func(pod *corev1.Pod) {
-		pod.Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
+		pod.Spec.Volumes = []corev1.Volume{{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}
 	}
 	quota := func(gpus string) capacity.Rules {
 		var q corev1.ResourceQuota

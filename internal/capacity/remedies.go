@@ -178,7 +178,7 @@ func fewestOwners(holders []Holder, self modelinfo.ID, fitsWithout func(gone fun
 	if !suffice(owners) {
 		return nil
 	}
-	for i := len(owners) - 1; i >= 0; i-- {
+	for i := range slices.Backward(owners) {
 		if fewer := slices.Delete(slices.Clone(owners), i, i+1); suffice(fewer) {
 			owners = fewer
 		}

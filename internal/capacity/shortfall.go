@@ -25,7 +25,7 @@ func (c *Cluster) WithShortfalls(waiting *corev1.Pod, shortfalls []Shortfall, po
 	limited := new(*c)
 	limited.Limits.all, limited.Limits.pods = slices.Clone(c.Limits.all), pods
 	for _, s := range shortfalls {
-		l := limit{Limit: Limit{Kind: s.Kind, Name: s.Name}}
+		l := limit{Kind: s.Kind, Name: s.Name}
 		var uses []limitUse
 		for pod, amount := range s.Held {
 			uses, l.Most = append(uses, limitUse{pod: pod, amount: amount}), l.Most+amount

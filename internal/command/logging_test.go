@@ -67,7 +67,7 @@ func TestLogLevels(t *testing.T) {
 			logger.V(3).Info("<v3>")
 			klog.V(3).Info("<klog3>")
 			var got []string
-			for _, word := range strings.Fields(out.String()) {
+			for word := range strings.FieldsSeq(out.String()) {
 				if strings.HasPrefix(word, "<") {
 					got = append(got, strings.Trim(word, "<>"))
 				}

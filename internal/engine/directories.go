@@ -122,7 +122,7 @@ func MountEmptyDir(pod *corev1.PodSpec, c *corev1.Container, name, at string, di
 	// A volume with a size is added even if its name is taken. The API server then rejects the duplicate, which is better
 	// than silently ignoring the size.
 	if !hasVolume(pod, name) || dir.SizeLimit != nil {
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{EmptyDir: &dir}})
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, EmptyDir: &dir})
 	}
 	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: name, MountPath: at})
 }

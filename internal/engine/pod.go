@@ -33,7 +33,7 @@ const (
 // Probe returns an HTTP GET probe with the default period, timeout and failure threshold.
 func Probe(urlPath string, port intstr.IntOrString) *corev1.Probe {
 	return &corev1.Probe{
-		ProbeHandler:     corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: urlPath, Port: port, Scheme: corev1.URISchemeHTTP}},
+		HTTPGet:          &corev1.HTTPGetAction{Path: urlPath, Port: port, Scheme: corev1.URISchemeHTTP},
 		PeriodSeconds:    ProbePeriodSeconds,
 		TimeoutSeconds:   ProbeTimeoutSeconds,
 		SuccessThreshold: 1,

@@ -5,12 +5,11 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 func TestReadingTakesNoMemory(t *testing.T) {
-	sent := &corev1.Service{ObjectMeta: metav1.ObjectMeta{UID: "a"}}
-	stored := &corev1.Service{ObjectMeta: metav1.ObjectMeta{UID: "a", Labels: map[string]string{"team": "chat"}}}
+	sent := &corev1.Service{UID: "a"}
+	stored := &corev1.Service{UID: "a", Labels: map[string]string{"team": "chat"}}
 	m := NewTracker()
 	if err := m.Record(sent, stored); err != nil {
 		t.Fatal(err)

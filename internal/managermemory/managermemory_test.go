@@ -33,7 +33,7 @@ func TestModelsShareTheMemory(t *testing.T) {
 	const limit = Limit(base + 10000*perPod)
 	type model = workloadv1alpha1.ModelServing
 	newModel := func(name string, created int64, groups int32) model {
-		return model{ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.Unix(created, 0)}, Spec: workloadv1alpha1.ModelServingSpec{Replicas: &groups}}
+		return model{Name: name, CreationTimestamp: metav1.Unix(created, 0), Spec: workloadv1alpha1.ModelServingSpec{Replicas: &groups}}
 	}
 	started := func(m model, groups int32, conditions ...metav1.Condition) model {
 		m.Status = workloadv1alpha1.ModelServingStatus{CurrentRevision: "a", Replicas: groups, Conditions: conditions}
@@ -68,7 +68,7 @@ func TestModelsShareTheMemory(t *testing.T) {
 
 func TestOnlyReplicasWithPodsTakeMemory(t *testing.T) {
 	type status = workloadv1alpha1.ModelServingStatus
-	other := workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
+	other := workloadv1alpha1.ModelServing{Name: "other"}
 	other.Spec.Replicas = new(int32(10))
 	other.Spec.Template.Roles = []workloadv1alpha1.Role{{Name: "main", Replicas: new(int32(1000)), WorkerReplicas: 1}}
 	for pods, observed := range map[int64]status{

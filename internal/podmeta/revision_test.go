@@ -24,7 +24,7 @@ func TestFindRevision(t *testing.T) {
 				return nil, nil
 			}
 			owners := []metav1.OwnerReference{{UID: tc.owners[name], Controller: new(true)}}
-			return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: owners}}, nil
+			return &appsv1.ControllerRevision{Name: name, OwnerReferences: owners}, nil
 		})
 		got := ""
 		if rev != nil {

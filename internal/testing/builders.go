@@ -28,16 +28,12 @@ type ModelServingWrapper struct {
 // UID is "<name>-uid", and its generation is 1.
 func MakeModelServing(name string) *ModelServingWrapper {
 	return &ModelServingWrapper{workloadv1alpha1.ModelServing{
-		TypeMeta: metav1.TypeMeta{
-			APIVersion: workloadv1alpha1.GroupVersion.String(),
-			Kind:       "ModelServing",
-		},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:       name,
-			Namespace:  DefaultNamespace,
-			UID:        types.UID(name + "-uid"),
-			Generation: 1,
-		},
+		APIVersion: workloadv1alpha1.GroupVersion.String(),
+		Kind:       "ModelServing",
+		Name:       name,
+		Namespace:  DefaultNamespace,
+		UID:        types.UID(name + "-uid"),
+		Generation: 1,
 		Spec: workloadv1alpha1.ModelServingSpec{
 			Replicas:             ptr.To[int32](1),
 			SchedulerName:        "volcano",
@@ -85,7 +81,7 @@ func (w *ModelServingWrapper) Created(t time.Time) *ModelServingWrapper {
 
 // Deleting sets a deletion time and a finalizer that blocks the deletion.
 func (w *ModelServingWrapper) Deleting(t time.Time) *ModelServingWrapper {
-	w.DeletionTimestamp = ptr.To(metav1.NewTime(t))
+	w.DeletionTimestamp = new(metav1.NewTime(t))
 	w.Finalizers = append(w.Finalizers, metav1.FinalizerDeleteDependents)
 	return w
 }
@@ -109,7 +105,7 @@ func (w *ModelServingWrapper) Queue(q string) *ModelServingWrapper {
 
 // Replicas sets the number of ServingGroups.
 func (w *ModelServingWrapper) Replicas(n int32) *ModelServingWrapper {
-	w.Spec.Replicas = ptr.To(n)
+	w.Spec.Replicas = new(n)
 	return w
 }
 
@@ -127,19 +123,19 @@ func (w *ModelServingWrapper) RecoveryPolicy(p workloadv1alpha1.RecoveryPolicy) 
 
 // GraceSeconds sets spec.template.restartGracePeriodSeconds.
 func (w *ModelServingWrapper) GraceSeconds(s int64) *ModelServingWrapper {
-	w.Spec.Template.RestartGracePeriodSeconds = ptr.To(s)
+	w.Spec.Template.RestartGracePeriodSeconds = new(s)
 	return w
 }
 
 // ProgressDeadlineSeconds sets the progress deadline.
 func (w *ModelServingWrapper) ProgressDeadlineSeconds(s int32) *ModelServingWrapper {
-	w.Spec.Template.ProgressDeadlineSeconds = ptr.To(s)
+	w.Spec.Template.ProgressDeadlineSeconds = new(s)
 	return w
 }
 
 // RevisionHistoryLimit sets the number of old revisions to keep.
 func (w *ModelServingWrapper) RevisionHistoryLimit(n int32) *ModelServingWrapper {
-	w.Spec.RevisionHistoryLimit = ptr.To(n)
+	w.Spec.RevisionHistoryLimit = new(n)
 	return w
 }
 
@@ -186,7 +182,7 @@ func (w *ModelServingWrapper) rolling() *workloadv1alpha1.RollingUpdateConfigura
 	s := w.strategy()
 	if s.RollingUpdateConfiguration == nil {
 		s.RollingUpdateConfiguration = &workloadv1alpha1.RollingUpdateConfiguration{
-			MaxUnavailable: ptr.To(intstr.FromInt32(1)),
+			MaxUnavailable: new(intstr.FromInt32(1)),
 		}
 	}
 	return s.RollingUpdateConfiguration
@@ -212,19 +208,19 @@ func (w *ModelServingWrapper) Paused(p bool) *ModelServingWrapper {
 
 // Partition sets the partition of the ServingGroups, for example "2" or "50%".
 func (w *ModelServingWrapper) Partition(v string) *ModelServingWrapper {
-	w.rolling().Partition = ptr.To(intstr.Parse(v))
+	w.rolling().Partition = new(intstr.Parse(v))
 	return w
 }
 
 // MaxUnavailable sets maxUnavailable of the ServingGroups, for example "2" or "50%".
 func (w *ModelServingWrapper) MaxUnavailable(v string) *ModelServingWrapper {
-	w.rolling().MaxUnavailable = ptr.To(intstr.Parse(v))
+	w.rolling().MaxUnavailable = new(intstr.Parse(v))
 	return w
 }
 
 // MaxSurge sets maxSurge of the ServingGroups, for example "2" or "50%".
 func (w *ModelServingWrapper) MaxSurge(v string) *ModelServingWrapper {
-	w.rolling().MaxSurge = ptr.To(intstr.Parse(v))
+	w.rolling().MaxSurge = new(intstr.Parse(v))
 	return w
 }
 

@@ -60,7 +60,7 @@ func (w *PodWrapper) Starting(t time.Time) *PodWrapper {
 		w.Scheduled(t, "node-0")
 	}
 	w.Status.Phase = corev1.PodRunning
-	w.Status.StartTime = ptr.To(metav1.NewTime(t))
+	w.Status.StartTime = new(metav1.NewTime(t))
 	w.condition(corev1.PodInitialized, corev1.ConditionTrue, t)
 	w.condition(corev1.PodReady, corev1.ConditionFalse, t)
 	w.condition(corev1.ContainersReady, corev1.ConditionFalse, t)
@@ -132,7 +132,7 @@ func (w *PodWrapper) Failed(t time.Time, reason, message string) *PodWrapper {
 
 // Terminating sets the state of a Pod that was deleted at t with a grace period of 30 seconds.
 func (w *PodWrapper) Terminating(t time.Time) *PodWrapper {
-	w.DeletionTimestamp = ptr.To(metav1.NewTime(t.Add(30 * time.Second)))
+	w.DeletionTimestamp = new(metav1.NewTime(t.Add(30 * time.Second)))
 	w.DeletionGracePeriodSeconds = ptr.To[int64](30)
 	return w
 }

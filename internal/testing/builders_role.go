@@ -29,7 +29,7 @@ func (w *RoleWrapper) Obj() workloadv1alpha1.Role { return w.Role }
 
 // Replicas sets the number of role replicas.
 func (w *RoleWrapper) Replicas(n int32) *RoleWrapper {
-	w.Role.Replicas = ptr.To(n)
+	w.Role.Replicas = new(n)
 	return w
 }
 
@@ -37,7 +37,7 @@ func (w *RoleWrapper) Replicas(n int32) *RoleWrapper {
 func (w *RoleWrapper) Workers(n int32) *RoleWrapper {
 	w.WorkerReplicas = n
 	if w.WorkerTemplate == nil {
-		w.WorkerTemplate = ptr.To(PodTemplate(w.EntryTemplate.Spec.Containers[0].Image))
+		w.WorkerTemplate = new(PodTemplate(w.EntryTemplate.Spec.Containers[0].Image))
 	}
 	return w
 }
@@ -106,13 +106,13 @@ func (w *RoleWrapper) Worker(change func(*workloadv1alpha1.PodTemplateSpec)) *Ro
 
 // MaxUnavailable sets the role's maxUnavailable, for example "2" or "50%".
 func (w *RoleWrapper) MaxUnavailable(v string) *RoleWrapper {
-	w.Role.MaxUnavailable = ptr.To(intstr.Parse(v))
+	w.Role.MaxUnavailable = new(intstr.Parse(v))
 	return w
 }
 
 // Partition sets the role's partition, for example "2" or "50%".
 func (w *RoleWrapper) Partition(v string) *RoleWrapper {
-	w.Role.Partition = ptr.To(intstr.Parse(v))
+	w.Role.Partition = new(intstr.Parse(v))
 	return w
 }
 

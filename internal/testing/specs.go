@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
@@ -18,7 +17,7 @@ import (
 // roles=prefill:2:1,decode:1:0". Each role is written as NAME:REPLICAS:WORKERS.
 func ParseSpec(name, settings string) *workloadv1alpha1.ModelServing {
 	ms := MakeModelServing(name).Obj()
-	for _, setting := range strings.Fields(settings) {
+	for setting := range strings.FieldsSeq(settings) {
 		key, value, _ := strings.Cut(setting, "=")
 		ChangeSpec(ms, key, value)
 	}
@@ -28,13 +27,13 @@ func ParseSpec(name, settings string) *workloadv1alpha1.ModelServing {
 // ChangeSpec changes one setting in a ModelServing's spec. f is the setting's name followed by its arguments, such as
 // "image", "decode", "2" or "partition", "50%". The planner simulation documents the notation, under the "set" step.
 func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
-	value := func(i int) *intstr.IntOrString { return ptr.To(intstr.Parse(f[i])) }
+	value := func(i int) *intstr.IntOrString { return new(intstr.Parse(f[i])) }
 	rolling := func() *workloadv1alpha1.RollingUpdateConfiguration {
 		if ms.Spec.RolloutStrategy == nil {
 			ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: workloadv1alpha1.ServingGroupRollingUpdate}
 		}
 		if ms.Spec.RolloutStrategy.RollingUpdateConfiguration == nil {
-			ms.Spec.RolloutStrategy.RollingUpdateConfiguration = &workloadv1alpha1.RollingUpdateConfiguration{MaxUnavailable: ptr.To(intstr.FromInt32(1))}
+			ms.Spec.RolloutStrategy.RollingUpdateConfiguration = &workloadv1alpha1.RollingUpdateConfiguration{MaxUnavailable: new(intstr.FromInt32(1))}
 		}
 		return ms.Spec.RolloutStrategy.RollingUpdateConfiguration
 	}
@@ -54,27 +53,27 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 			ms.Spec.RolloutStrategy.Type = workloadv1alpha1.RoleRollingUpdate
 		}
 	case "roles":
-		for _, r := range strings.Split(f[1], ",") {
+		for r := range strings.SplitSeq(f[1], ",") {
 			ChangeSpec(ms, append([]string{"role"}, strings.Split(r, ":")...)...)
 		}
 	case "replicas":
-		ms.Spec.Replicas = ptr.To(int32(parseInt(f[1])))
+		ms.Spec.Replicas = new(int32(parseInt(f[1])))
 	case "recovery":
 		ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoveryPolicy(f[1])
 	case "grace":
-		ms.Spec.Template.RestartGracePeriodSeconds = ptr.To(int64(parseInt(f[1])))
+		ms.Spec.Template.RestartGracePeriodSeconds = new(int64(parseInt(f[1])))
 	case "deadline":
-		ms.Spec.Template.ProgressDeadlineSeconds = ptr.To(int32(parseInt(f[1])))
+		ms.Spec.Template.ProgressDeadlineSeconds = new(int32(parseInt(f[1])))
 	case "minReady":
 		ms.Spec.MinReadySeconds = int32(parseInt(f[1]))
 	case "history":
-		ms.Spec.RevisionHistoryLimit = ptr.To(int32(parseInt(f[1])))
+		ms.Spec.RevisionHistoryLimit = new(int32(parseInt(f[1])))
 	case "paused":
 		rolling()
 		ms.Spec.RolloutStrategy.Paused = f[1] == "true"
 	case "route":
 		ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{
-			Name: "gateway", SectionName: "http", Host: "llm.example.com", DrainSeconds: ptr.To(int32(parseInt(f[1]))),
+			Name: "gateway", SectionName: "http", Host: "llm.example.com", DrainSeconds: new(int32(parseInt(f[1]))),
 		}
 	case "hold":
 		ms.Spec.GatewayRef.HoldRolloutOn = f[1]
@@ -98,11 +97,11 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 			r.WorkerTemplate.Spec.Containers[0].Image = "llm:" + f[2]
 		}
 	case "roleReplicas":
-		at(f[1]).Replicas = ptr.To(int32(parseInt(f[2])))
+		at(f[1]).Replicas = new(int32(parseInt(f[2])))
 	case "workers":
 		if r := at(f[1]); r.Name != "" {
 			r.WorkerReplicas = int32(parseInt(f[2]))
-			r.WorkerTemplate = ptr.To(*r.EntryTemplate.DeepCopy())
+			r.WorkerTemplate = new(*r.EntryTemplate.DeepCopy())
 		}
 	case "rolePartition":
 		at(f[1]).Partition = value(2)
@@ -115,7 +114,7 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		ms.Spec.RolloutStrategy.UpdateMethod = f[1]
 	case "updateDeadline":
 		rolling()
-		ms.Spec.RolloutStrategy.ProgressDeadlineSeconds = ptr.To(int32(parseInt(f[1])))
+		ms.Spec.RolloutStrategy.ProgressDeadlineSeconds = new(int32(parseInt(f[1])))
 	case "coordination":
 		rolling()
 		dependency := ""

@@ -58,15 +58,13 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 	}
 
 	pod := &corev1.Pod{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Pod"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:            id.Name(ms.Name),
-			Namespace:       ms.Namespace,
-			Labels:          labels,
-			Annotations:     annotations,
-			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
-		},
-		Spec: *template.Spec.DeepCopy(),
+		APIVersion: "v1", Kind: "Pod",
+		Name:            id.Name(ms.Name),
+		Namespace:       ms.Namespace,
+		Labels:          labels,
+		Annotations:     annotations,
+		OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
+		Spec:            *template.Spec.DeepCopy(),
 	}
 	applyPlugins(ms, t, pod, id)
 	addWeights(ms, t, pod, id)

@@ -66,13 +66,11 @@ func EntryService(ms *workloadv1alpha1.ModelServing, role string, group, replica
 	selector[names.LabelEntry] = names.EntryValue
 	labels[names.LabelManagedBy] = names.ManagedByGangway
 	return &corev1.Service{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Service"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:            names.EntryService(groupName, roleID),
-			Namespace:       ms.Namespace,
-			Labels:          labels,
-			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
-		},
+		APIVersion: "v1", Kind: "Service",
+		Name:            names.EntryService(groupName, roleID),
+		Namespace:       ms.Namespace,
+		Labels:          labels,
+		OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
 		Spec: corev1.ServiceSpec{
 			Type:                     corev1.ServiceTypeClusterIP,
 			ClusterIP:                corev1.ClusterIPNone,

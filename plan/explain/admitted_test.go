@@ -18,8 +18,8 @@ func TestARouteThatAPolicyChanges(t *testing.T) {
 	in, ms := &f.Route, f.ModelServing
 	in.Installed, in.Service = true, route.Service(*in)
 	in.Gateway = &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "gw"},
-		Spec:       gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "http", Protocol: gatewayv1.HTTPProtocolType, Port: 80}}},
+		Namespace: ms.Namespace, Name: "gw",
+		Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "http", Protocol: gatewayv1.HTTPProtocolType, Port: 80}}},
 	}
 	in.HTTPRoute = route.HTTPRoute(*in)
 	in.HTTPRoute.Spec.Rules[0].Timeouts = &gatewayv1.HTTPRouteTimeouts{Request: new(gatewayv1.Duration("600s"))}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -45,7 +44,7 @@ func TestAContainersLogDoesNotChooseTheAdvice(t *testing.T) {
 		`queue "q" is full; raise the capability, or free some of it`,
 		"the cache is at its maximum capacity",
 	} {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "p"}, Status: corev1.PodStatus{InitContainerStatuses: []corev1.ContainerStatus{{
+		pod := &corev1.Pod{Name: "p", Status: corev1.PodStatus{InitContainerStatuses: []corev1.ContainerStatus{{
 			Name: "c", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, Message: log}},
 		}}}}
 		problem := new(explanation).problemOfPod(pod)
@@ -57,7 +56,7 @@ func TestAContainersLogDoesNotChooseTheAdvice(t *testing.T) {
 
 func TestQueueObstaclesExplainAnUnschedulablePod(t *testing.T) {
 	const shortage = `queue "q" has too little cpu left; raise the capability, or free some of it`
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "p"}, Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{
+	pod := &corev1.Pod{Name: "p", Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{
 		Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: "pod group is not ready",
 	}}}}
 	x := &explanation{blockers: state.Blockers{Queue: map[string]gang.Obstacles{"p": {{Kind: gang.QueueShortage, Message: shortage}}}}}

@@ -48,7 +48,7 @@ func TestRoom(t *testing.T) {
 			ms: withoutGangs(role().Obj()), nodes: 1,
 			change: func(f *fixture.Fixture) string {
 				refuse(f, "ms-0-a-0-0", "1 node(s) had volume node affinity conflict")
-				f.Pod("ms-0-a-0-0").Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
+				f.Pod("ms-0-a-0-0").Spec.Volumes = []corev1.Volume{{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}
 				return "ms-0-a-0-0"
 			},
 			want: `volume node affinity conflict|the nodes have enough capacity, based on requests, selectors and taints|not counted: volumes|advice: fix the problem that the scheduler reports`,

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/capacity/dra"
@@ -59,7 +58,7 @@ func TestARecoveryDoesNotHideAMissingTemplate(t *testing.T) {
 	}
 	objects := nvidia.Objects{Classes: nvidia.Classes()}
 	objects.Slices = append(objects.Slices, *nvidia.Slice("node", nvidia.L4, 2))
-	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
+	node := corev1.Node{Name: "node"}
 	node.Status.Allocatable = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")}
 	pods := []corev1.Pod{*f.Pod(name).Obj()}
 	f.Capacity = new(capacity.NewView(&corev1.NodeList{Items: []corev1.Node{node}}, pods, capacity.Rules{DRA: capacity.NewDRA(objects.Read(), pods)}))
@@ -89,9 +88,9 @@ func TestAPodWithoutItsClaim(t *testing.T) {
 				objects := nvidia.Objects{Classes: nvidia.Classes()}
 				objects.Slices = append(objects.Slices, *nvidia.Slice("node", nvidia.L4, 2))
 				objects.Templates = append(objects.Templates, *nvidia.Template(pod.Namespace, "gpus", nvidia.ClaimSpec(dra.ClassGPU, 2)))
-				node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
+				node := corev1.Node{Name: "node"}
 				node.Status.Allocatable = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")}
-				quota := corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: "team"}}
+				quota := corev1.ResourceQuota{Namespace: pod.Namespace, Name: "team"}
 				quota.Spec.Hard = corev1.ResourceList{key: resource.MustParse("1")}
 				pods := []corev1.Pod{*pod.Obj()}
 				rules := capacity.Rules{Quotas: []corev1.ResourceQuota{quota}, DRA: capacity.NewDRA(objects.Read(), pods)}

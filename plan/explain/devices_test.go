@@ -6,7 +6,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
@@ -49,7 +48,7 @@ func TestFailedGPUsAreReportedUnderBothMechanisms(t *testing.T) {
 			f := fixture.New(t, model(1, 1)).Converge()
 			p := f.Pod("ms-0-a-0-0")
 			p.Spec.NodeName, p.Spec.Containers[0].Resources = "gpu-1", corev1.ResourceRequirements{Limits: gpus("1"), Requests: gpus("1")}
-			nodes := []corev1.Node{{ObjectMeta: metav1.ObjectMeta{Name: "gpu-1"}, Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("8")}}}
+			nodes := []corev1.Node{{Name: "gpu-1", Status: corev1.NodeStatus{Capacity: gpus("8"), Allocatable: gpus("8")}}}
 			pods, objects := []corev1.Pod{*p.Obj()}, &nvidia.Objects{}
 			if tc.usesDRA {
 				objects = nvidia.Migrate(nodes, pods)

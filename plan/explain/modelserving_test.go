@@ -420,8 +420,8 @@ func TestModelServing(t *testing.T) {
 			change: func(f *fixture.Fixture) {
 				f.ModelServing.Generation++
 				f.Leader = &coordinationv1.Lease{
-					ObjectMeta: metav1.ObjectMeta{Namespace: "gangway-system", Name: "gangway"},
-					Spec:       coordinationv1.LeaseSpec{RenewTime: ptr.To(metav1.NewMicroTime(f.Now.Add(-10 * time.Minute)))},
+					Namespace: "gangway-system", Name: "gangway",
+					Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(f.Now.Add(-10 * time.Minute)))},
 				}
 			},
 			want: `
@@ -464,7 +464,7 @@ func TestModelServing(t *testing.T) {
 		"the ModelServing is being deleted": {
 			ms: model(1, 1),
 			change: func(f *fixture.Fixture) {
-				f.ModelServing.DeletionTimestamp = ptr.To(metav1.NewTime(f.Now.Add(-time.Minute)))
+				f.ModelServing.DeletionTimestamp = new(metav1.NewTime(f.Now.Add(-time.Minute)))
 			},
 			want: `
 				ModelServing "ms" is being deleted

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -56,7 +55,7 @@ func TestEachAnswerNamesTheNodeAndItsState(t *testing.T) {
 			if tc.node != nil {
 				tc.node.Name, f.Nodes = "gpu-1", map[string]*corev1.Node{"gpu-1": tc.node}
 			}
-			v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "qwen"}}
+			v := &aiinfrav1alpha1.VLLMService{Name: "qwen"}
 			s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v), Deployment: vllm.Deployment(v), Pods: f.Pods, Nodes: f.Nodes}
 			ofPod, _ := explain.Pod(f.Snapshot, o, p.Name)
 			ofDeploymentPod, _ := explain.VLLMServicePod(s, o, p.Name)

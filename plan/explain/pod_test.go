@@ -163,7 +163,7 @@ func TestPod(t *testing.T) {
 		"its ModelServing is being deleted": {
 			ms: model(1, 1),
 			change: func(f *fixture.Fixture) {
-				f.ModelServing.DeletionTimestamp = ptr.To(metav1.NewTime(f.Now.Add(-time.Minute)))
+				f.ModelServing.DeletionTimestamp = new(metav1.NewTime(f.Now.Add(-time.Minute)))
 			},
 			pod: "ms-0-a-0-0",
 			want: `
@@ -232,7 +232,7 @@ func TestPod(t *testing.T) {
 }
 
 func TestPodOfVLLMServiceIsTerminating(t *testing.T) {
-	pod := gangwaytesting.WrapPod(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "qwen-a"}}, fixture.StartTime).Terminating(fixture.StartTime.Add(-5 * time.Second)).Obj()
+	pod := gangwaytesting.WrapPod(&corev1.Pod{Name: "qwen-a"}, fixture.StartTime).Terminating(fixture.StartTime.Add(-5 * time.Second)).Obj()
 	a, _ := explain.VLLMServicePod(vllm.Snapshot{Pods: []*corev1.Pod{pod}}, explain.Observed{Now: fixture.StartTime}, "qwen-a")
 	const want = "Pod \"qwen-a\" is terminating\nPod qwen-a: terminating\n  why: it was deleted 5s ago"
 	if diff := cmp.Diff(want, format(a)); diff != "" {
@@ -260,10 +260,10 @@ func TestHistoryContainsTheEventsOfThePodAndItsUnits(t *testing.T) {
 }
 
 func TestRejectedPodsOfVLLMServiceAreOneFindingAfterTheCurrentPod(t *testing.T) {
-	v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "qwen"}}
+	v := &aiinfrav1alpha1.VLLMService{Name: "qwen"}
 	s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v), Deployment: vllm.Deployment(v)}
 	for name, phase := range map[string]corev1.PodPhase{"a": corev1.PodFailed, "b": corev1.PodFailed, "loading": corev1.PodRunning} {
-		s.Pods = append(s.Pods, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PodSpec{NodeName: "gpu-1"}, Status: corev1.PodStatus{Phase: phase}})
+		s.Pods = append(s.Pods, &corev1.Pod{Name: name, Spec: corev1.PodSpec{NodeName: "gpu-1"}, Status: corev1.PodStatus{Phase: phase}})
 	}
 	a := explain.VLLMService(s, explain.Observed{Now: fixture.StartTime})
 	if !strings.Contains(a.Summary, `Pod "loading"`) {

@@ -26,11 +26,10 @@ import (
 func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 	now := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	pod := func(name, hash string, change func(*corev1.Pod)) *corev1.Pod {
-		p := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+		p := &corev1.Pod{
 			Name: name, Namespace: "team", UID: types.UID(name), CreationTimestamp: metav1.NewTime(now.Add(-time.Hour)),
 			Labels:          map[string]string{appsv1.DefaultDeploymentUniqueLabelKey: hash},
-			OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-" + hash, Controller: new(true)}},
-		}}
+			OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-" + hash, Controller: new(true)}}}
 		kueue.Submit(&p.ObjectMeta, &p.Spec, "serving", "")
 		change(p)
 		return p
@@ -56,7 +55,7 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		ready(p)
 		delete(p.Labels, kueue.LabelQueue)
 	}
-	waiting := &kueue.Workload{ObjectMeta: metav1.ObjectMeta{Name: "pod-waits"}, Status: kueue.WorkloadStatus{
+	waiting := &kueue.Workload{Name: "pod-waits", Status: kueue.WorkloadStatus{
 		Conditions: []metav1.Condition{{Type: "QuotaReserved", Status: metav1.ConditionFalse, Message: "insufficient unused quota for nvidia.com/gpu"}},
 	}}
 
@@ -83,7 +82,7 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		{"Kueue is down", 0, []*corev1.Pod{pod("unseen", "new", gated)}},
 		{"created before the label", 1, []*corev1.Pod{pod("serves", "old", outside)}},
 	} {
-		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "qwen", UID: "uid", Labels: map[string]string{kueue.LabelQueue: "serving"}}}
+		v := &aiinfrav1alpha1.VLLMService{Namespace: "team", Name: "qwen", UID: "uid", Labels: map[string]string{kueue.LabelQueue: "serving"}}
 		v.Spec.Strategy = &appsv1.DeploymentStrategy{RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: new(intstr.FromInt32(0))}}
 		if c.name == stopsFirst {
 			v.Spec.Strategy, v.Spec.Replicas = nil, new(int32(2))
@@ -95,7 +94,7 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 			kueue.Submit(&template.ObjectMeta, &template.Spec, "serving", "")
 		}
 		s.Deployment.Status = appsv1.DeploymentStatus{Replicas: int32(len(c.pods)), UpdatedReplicas: 1, ReadyReplicas: c.ready, AvailableReplicas: c.ready}
-		s.Kueue = kueue.ForDeployment{Scheduler: kueue.Scheduler{Enabled: true, Served: true}, Workloads: map[types.UID]*kueue.Workload{"waits": waiting}}
+		s.Kueue = kueue.ForDeployment{Enabled: true, Served: true, Workloads: map[types.UID]*kueue.Workload{"waits": waiting}}
 
 		observed := explain.Observed{Now: now}
 		if c.name == afterTimeout {
@@ -113,8 +112,8 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 func TestWhyOfAVLLMServiceWhoseDeploymentIsRejected(t *testing.T) {
 	const rejection = `failed calling webhook "mdeployment.kb.io"`
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen", Namespace: "team", UID: "qwen"},
-		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm", ModelName: "qwen", ModelPath: "Qwen/Qwen3-8B"},
+		Name: "qwen", Namespace: "team", UID: "qwen",
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm", ModelName: "qwen", ModelPath: "Qwen/Qwen3-8B"},
 	}
 	in, _ := route.For(v)
 	s, now := vllm.Snapshot{VLLMService: v, Route: in}, time.Now()

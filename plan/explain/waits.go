@@ -46,7 +46,7 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 			s.WaitsFor += fmt.Sprintf("; the new Pods must stay Ready for %d s (minReadySeconds)", seconds)
 		}
 		if !w.Until.IsZero() {
-			s.At = ptr.To(metav1.NewTime(w.Until))
+			s.At = new(metav1.NewTime(w.Until))
 		}
 		if w.Reason == action.WaitBackOff {
 			s.Action += fmt.Sprintf(", because %s; this is the %s recovery in a row", w.Cause, nth(x.recoveryCount(g.Name, w.RoleID)+1))

@@ -21,7 +21,7 @@ const loading = "long time to load"
 
 // allAnswers explains a Pod and its model, for both kinds of model.
 func allAnswers(f *fixture.Fixture, o explain.Observed, pod string) []string {
-	v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "qwen"}}
+	v := &aiinfrav1alpha1.VLLMService{Name: "qwen"}
 	s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v), Deployment: vllm.Deployment(v), Pods: f.Pods, Nodes: f.Nodes}
 	ofPod, _ := explain.Pod(f.Snapshot, o, pod)
 	ofDeploymentPod, _ := explain.VLLMServicePod(s, o, pod)
@@ -36,7 +36,7 @@ func stopBeforeContainers(p *gangwaytesting.PodWrapper) {
 
 func kubeletEvent(pod *corev1.Pod, at time.Time, kind, reason, message string) corev1.Event {
 	return corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: fmt.Sprint(pod.Name, reason, at.Unix())},
+		Namespace: pod.Namespace, Name: fmt.Sprint(pod.Name, reason, at.Unix()),
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: pod.Name, UID: pod.UID}, Source: corev1.EventSource{Component: "kubelet"},
 		Type: kind, Reason: reason, Message: message, LastTimestamp: metav1.NewTime(at),
 	}

@@ -52,8 +52,8 @@ func TestModelWakesAsItFellAsleep(t *testing.T) {
 			in := settled(t, tc.ms.Obj())
 			r := &in.Snapshot.Route
 			r.Installed, r.ControllerName, r.Gateway = true, names.GatewayController, &gatewayv1.Gateway{
-				ObjectMeta: metav1.ObjectMeta{Namespace: r.Ref.Namespace},
-				Spec:       gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "web", Protocol: gatewayv1.HTTPProtocolType, Port: 80}}},
+				Namespace: r.Ref.Namespace,
+				Spec:      gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "web", Protocol: gatewayv1.HTTPProtocolType, Port: 80}}},
 			}
 			awake := settle(t, apply(in, setImage(newImage)))
 			if c := route.Asleep(awake.Snapshot.Route, nil, false); c.Reason != workloadv1alpha1.ReasonNoDemandReports {

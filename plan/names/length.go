@@ -61,7 +61,7 @@ func mostGroups(spec *workloadv1alpha1.ModelServingSpec) int {
 
 func mostUnits(wanted *int32, surge *intstr.IntOrString) int {
 	replicas := max(int(ptr.Deref(wanted, 1)), 1)
-	extra, err := intstr.GetScaledValueFromIntOrPercent(ptr.To(ptr.Deref(surge, intstr.IntOrString{})), replicas, true)
+	extra, err := intstr.GetScaledValueFromIntOrPercent(new(ptr.Deref(surge, intstr.IntOrString{})), replicas, true)
 	if err != nil {
 		// Another check reports malformed values.
 		extra = 0

@@ -47,7 +47,7 @@ func TestStuck(t *testing.T) {
 		return map[string]*corev1.Node{"node-0": n}
 	}
 	unreachable := func(since time.Time) *corev1.Taint {
-		return &corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TimeAdded: ptr.To(metav1.NewTime(since))}
+		return &corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoExecute, TimeAdded: new(metav1.NewTime(since))}
 	}
 	terminating := readyPod("a").Scheduled(t0, "node-0").Terminating(ago(time.Minute)).Obj()
 	over := terminating.DeletionTimestamp.Time

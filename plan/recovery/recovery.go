@@ -33,7 +33,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -283,7 +282,7 @@ func (d *decision) recreateRoleReplicas() {
 		}
 		rec := d.records.Add(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
 		if rec.ProgressingSince == nil {
-			rec.ProgressingSince = ptr.To(rec.LastRecoveryTime)
+			rec.ProgressingSince = new(rec.LastRecoveryTime)
 		}
 		d.requeueAt(rec.ProgressingSince.Add(d.Deadline))
 		d.out.Replicas = append(d.out.Replicas, r.ID)

@@ -8,7 +8,6 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -26,8 +25,8 @@ func ago(d time.Duration) time.Time { return now.Add(-d) }
 
 func newPod(name string) *gangwaytesting.PodWrapper {
 	return gangwaytesting.WrapPod(&corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "server"}}},
+		Name: name,
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server"}}},
 	}, t0)
 }
 
@@ -81,7 +80,7 @@ func record(id string, count int32, last time.Time, change ...func(*workloadv1al
 }
 
 func progressing(since time.Time) func(*workloadv1alpha1.RecoveryStatus) {
-	return func(r *workloadv1alpha1.RecoveryStatus) { r.ProgressingSince = ptr.To(metav1.NewTime(since)) }
+	return func(r *workloadv1alpha1.RecoveryStatus) { r.ProgressingSince = new(metav1.NewTime(since)) }
 }
 
 func podDeleted(r *workloadv1alpha1.RecoveryStatus) { r.Lost = true }
@@ -378,7 +377,7 @@ func TestDecide(t *testing.T) {
 		"None: only the Pod in phase Failed is replaced": {
 			input(none, replicaOf("a-0", readyPod("a").Failed(ago(time.Second), "Evicted", ""), readyPod("b"))),
 			Output{
-				Pods:    []*state.Pod{{Pod: &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "a"}}}},
+				Pods:    []*state.Pod{{Pod: &corev1.Pod{Name: "a"}}},
 				Records: records{record("a-0", 1, now)},
 				Events:  []Event{{"RoleRecreating", `replacing a Pod of role replica ms-0/a-0: Pod "a" is in phase Failed Evicted`, "a-0"}},
 			},

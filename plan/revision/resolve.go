@@ -91,13 +91,11 @@ func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 		return nil, false, nil, err
 	}
 	desired := &appsv1.ControllerRevision{
-		TypeMeta: metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "ControllerRevision"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:       ms.Namespace,
-			Annotations:     map[string]string{annotationRoleReplicas: string(replicas), annotationInherited: nothingInherited},
-			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
-		},
-		Data: runtime.RawExtension{Raw: stored},
+		APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "ControllerRevision",
+		Namespace:       ms.Namespace,
+		Annotations:     map[string]string{annotationRoleReplicas: string(replicas), annotationInherited: nothingInherited},
+		OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
+		Data:            runtime.RawExtension{Raw: stored},
 	}
 	if equal := findEqual(candidates, desired, inUse); equal != nil {
 		return refresh(ms, source.recordOn(equal), highest, string(replicas)), false, collisionCount, nil
@@ -109,7 +107,7 @@ func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 	}
 	hash := Hash(content, collisionCount)
 	for taken[hash] {
-		collisionCount = ptr.To(ptr.Deref(collisionCount, 0) + 1)
+		collisionCount = new(ptr.Deref(collisionCount, 0) + 1)
 		hash = Hash(content, collisionCount)
 	}
 	desired.Name = names.Revision(ms.Name, hash)

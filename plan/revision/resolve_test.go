@@ -30,17 +30,15 @@ func TestResolveCreatesTheFirstRevision(t *testing.T) {
 	}
 	h := hash(t, revision.TemplateOf(ms))
 	want := &appsv1.ControllerRevision{
-		TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "ControllerRevision"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        "m-" + h,
-			Namespace:   "default",
-			Labels:      map[string]string{names.LabelModelServing: "m", names.LabelRevision: h},
-			Annotations: map[string]string{"gangway.dev/role-replicas": `{"r":2}`, "gangway.dev/inherited": "{}"},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing",
-				Name: "m", UID: "m-uid", Controller: ptr.To(true), BlockOwnerDeletion: ptr.To(true),
-			}},
-		},
+		APIVersion: "apps/v1", Kind: "ControllerRevision",
+		Name:        "m-" + h,
+		Namespace:   "default",
+		Labels:      map[string]string{names.LabelModelServing: "m", names.LabelRevision: h},
+		Annotations: map[string]string{"gangway.dev/role-replicas": `{"r":2}`, "gangway.dev/inherited": "{}"},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing",
+			Name: "m", UID: "m-uid", Controller: new(true), BlockOwnerDeletion: new(true),
+		}},
 		Data: runtime.RawExtension{Raw: []byte(
 			`{"roles":[{"entryTemplate":{"spec":{"containers":[{"image":"i:1","name":"server"}]}},"name":"r"}],"schedulerName":"volcano"}`)},
 		Revision: 1,
@@ -69,9 +67,9 @@ func TestResolve(t *testing.T) {
 	newer.Name, newer.Labels[names.LabelRevision], newer.Revision = "m-newer", "newer", 2
 
 	terminating := first.DeepCopy()
-	terminating.DeletionTimestamp = ptr.To(metav1.Now())
+	terminating.DeletionTimestamp = new(metav1.Now())
 	terminatingNewer := newer.DeepCopy()
-	terminatingNewer.DeletionTimestamp = ptr.To(metav1.Now())
+	terminatingNewer.DeletionTimestamp = new(metav1.Now())
 
 	scaled := withImage("i:1")
 	scaled.Spec.Template.Roles[0].Replicas = ptr.To[int32](5)

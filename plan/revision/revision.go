@@ -46,7 +46,7 @@ func TemplateOf(ms *workloadv1alpha1.ModelServing) Template {
 	t := Template{SchedulerName: ms.Spec.SchedulerName, Plugins: plugins.Effective(ms.Spec.Plugins)}
 	for i := range ms.Spec.Template.Roles {
 		t.Roles = append(t.Roles, canonicalRole(&ms.Spec.Template.Roles[i]))
-		t.Roles[i].Replicas = ptr.To(ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1))
+		t.Roles[i].Replicas = new(ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1))
 	}
 	t.Weights = weights.Source(ms.Spec.Weights)
 	t.RoleHashes = roleHashes(t)
@@ -146,7 +146,7 @@ func Decode(rev *appsv1.ControllerRevision) (Template, error) {
 		}
 		role = canonicalRole(&role)
 		if n, ok := replicas[r.Name]; ok {
-			role.Replicas = ptr.To(n)
+			role.Replicas = new(n)
 		}
 		t.Roles = append(t.Roles, role)
 	}

@@ -10,10 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -152,7 +150,7 @@ func TestRoleHash(t *testing.T) {
 func TestHashIsALabelValueAndDependsOnTheCollisionCount(t *testing.T) {
 	seen := map[string]bool{}
 	for i := range int32(500) {
-		h := revision.Hash([]byte("data"), ptr.To(i))
+		h := revision.Hash([]byte("data"), new(i))
 		if errs := validation.IsValidLabelValue(h); len(errs) > 0 || len(h) > 10 {
 			t.Fatalf("hash %q: %v", h, errs)
 		}
@@ -203,8 +201,8 @@ func TestDecodeRejectsOtherFormats(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			rev := &appsv1.ControllerRevision{
-				ObjectMeta: metav1.ObjectMeta{Name: "sample-x"},
-				Data:       runtime.RawExtension{Raw: []byte(tc.data)},
+				Name: "sample-x",
+				Data: runtime.RawExtension{Raw: []byte(tc.data)},
 			}
 			_, err := revision.Decode(rev)
 			if diff := cmp.Diff(tc.want, fmt.Sprint(err)); diff != "" {
@@ -326,8 +324,8 @@ func stored(t *testing.T, ms *workloadv1alpha1.ModelServing, owned []*appsv1.Con
 func TestDecodeIgnoresMalformedRoleReplicas(t *testing.T) {
 	for _, annotation := range []string{"", "{", `["r"]`, `{"r":"many"}`} {
 		rev := &appsv1.ControllerRevision{
-			ObjectMeta: metav1.ObjectMeta{Name: "sample-x", Annotations: map[string]string{"gangway.dev/role-replicas": annotation}},
-			Data:       runtime.RawExtension{Raw: []byte(`{"roles":[{"name":"r","entryTemplate":{"spec":{"containers":[]}}}]}`)},
+			Name: "sample-x", Annotations: map[string]string{"gangway.dev/role-replicas": annotation},
+			Data: runtime.RawExtension{Raw: []byte(`{"roles":[{"name":"r","entryTemplate":{"spec":{"containers":[]}}}]}`)},
 		}
 		template, err := revision.Decode(rev)
 		if err != nil || len(template.Roles) != 1 || template.Roles[0].Replicas != nil {

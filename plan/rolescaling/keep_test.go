@@ -30,7 +30,7 @@ func TestKeep(t *testing.T) {
 		ms := twoRoles(2)
 		roles := ms.Spec.Template.Roles
 		roles[0], roles[1] = roles[1], roles[0]
-		roles[0].Replicas = ptr.To(tt.sent)
+		roles[0].Replicas = new(tt.sent)
 		ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{"decode": tt.minimum}}
 		changes, warnings := rolescaling.Keep(ms, twoRoles(2), []gangwayv1alpha1.RoleScalingAdapter{tt.adapter})
 		for _, c := range changes {

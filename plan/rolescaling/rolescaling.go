@@ -105,7 +105,7 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 	}
 	wanted, whenAllServe := current, current
 	if spec.Replicas == nil {
-		d.Initial = ptr.To(int32(min(groups*int64(current), math.MaxInt32)))
+		d.Initial = new(int32(min(groups*int64(current), math.MaxInt32)))
 	} else {
 		perGroup := func(groups int64) int32 { return int32((int64(*spec.Replicas) + groups - 1) / groups) }
 		serving := cmp.Or(int64(ms.Status.ServingReplicas), groups)

@@ -21,8 +21,8 @@ var created = time.Date(2026, 12, 18, 12, 0, 0, 0, time.UTC)
 
 func adapter(name, role string, replicas *int32) gangwayv1alpha1.RoleScalingAdapter {
 	return gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(created)},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "ms", Role: role, Replicas: replicas},
+		Name: name, CreationTimestamp: metav1.NewTime(created),
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "ms", Role: role, Replicas: replicas},
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
@@ -37,7 +36,7 @@ func TestSurge(t *testing.T) {
 }
 
 func TestLimits(t *testing.T) {
-	v := func(s string) *intstr.IntOrString { return ptr.To(intstr.Parse(s)) }
+	v := func(s string) *intstr.IntOrString { return new(intstr.Parse(s)) }
 	spec := func(partition, unavailable, surge *intstr.IntOrString) *workloadv1alpha1.ModelServingSpec {
 		return &workloadv1alpha1.ModelServingSpec{RolloutStrategy: &workloadv1alpha1.RolloutStrategy{
 			RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{

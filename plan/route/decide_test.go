@@ -157,7 +157,7 @@ func TestDecide(t *testing.T) {
 			},
 		},
 		"an HTTPRoute of an earlier ModelServing with the same name is not changed": {
-			in: readyInput(routeOwner(&metav1.OwnerReference{Kind: "ModelServing", Name: "qwen", UID: "older", Controller: ptr.To(true)})),
+			in: readyInput(routeOwner(&metav1.OwnerReference{Kind: "ModelServing", Name: "qwen", UID: "older", Controller: new(true)})),
 			want: result{
 				Status: metav1.ConditionFalse, Reason: "NameConflict", Requeue: time.Minute,
 				Message: `HTTPRoute "qwen" already exists and is controlled by an earlier ModelServing "qwen"; delete it, or use another name for the ModelServing`,

@@ -85,7 +85,7 @@ func owned(by *metav1.OwnerReference) []metav1.OwnerReference {
 	return []metav1.OwnerReference{*by}
 }
 
-var otherController = &metav1.OwnerReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "web", UID: "web-uid", Controller: ptr.To(true)}
+var otherController = &metav1.OwnerReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "web", UID: "web-uid", Controller: new(true)}
 
 func claimBy(name string, created metav1.Time, change ...func(*Claim)) Claim {
 	c := Claim{

@@ -5,7 +5,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -23,11 +22,9 @@ const (
 // that depend on the cluster's network: the IPs and their families.
 func Service(in Input) *corev1.Service {
 	svc := &corev1.Service{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: kindService},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: in.Owner.Namespace,
-			Name:      names.Service(in.Owner.Name),
-		},
+		APIVersion: "v1", Kind: kindService,
+		Namespace: in.Owner.Namespace,
+		Name:      names.Service(in.Owner.Name),
 	}
 	setServiceSpec(&svc.Spec, in.Backend)
 	in.Owner.SetMetadata(svc, in.Labels, in.UserLabels)
@@ -71,12 +68,10 @@ func serviceUpdate(in Input, current *corev1.Service) (updated *corev1.Service, 
 // HTTPRoute returns the desired HTTPRoute. It sets every field that the CRD would default.
 func HTTPRoute(in Input) *gatewayv1.HTTPRoute {
 	r := &gatewayv1.HTTPRoute{
-		TypeMeta: metav1.TypeMeta{APIVersion: gatewayv1.GroupVersion.String(), Kind: kindHTTPRoute},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: in.Owner.Namespace,
-			Name:      names.HTTPRoute(in.Owner.Name),
-		},
-		Spec: httpRouteSpec(in),
+		APIVersion: gatewayv1.GroupVersion.String(), Kind: kindHTTPRoute,
+		Namespace: in.Owner.Namespace,
+		Name:      names.HTTPRoute(in.Owner.Name),
+		Spec:      httpRouteSpec(in),
 	}
 	in.Owner.SetMetadata(r, in.Labels, in.UserLabels)
 	setAnnotations(r, in)
@@ -95,15 +90,13 @@ func setAnnotations(r *gatewayv1.HTTPRoute, in Input) {
 
 func httpRouteSpec(in Input) gatewayv1.HTTPRouteSpec {
 	return gatewayv1.HTTPRouteSpec{
-		CommonRouteSpec: gatewayv1.CommonRouteSpec{
-			ParentRefs: []gatewayv1.ParentReference{{
-				Group:       ptr.To(gatewayv1.Group(gatewayv1.GroupName)),
-				Kind:        ptr.To(gatewayv1.Kind(kindGateway)),
-				Namespace:   ptr.To(gatewayv1.Namespace(in.Ref.Namespace)),
-				Name:        gatewayv1.ObjectName(in.Ref.Name),
-				SectionName: ptr.To(gatewayv1.SectionName(in.Ref.SectionName)),
-			}},
-		},
+		ParentRefs: []gatewayv1.ParentReference{{
+			Group:       ptr.To(gatewayv1.Group(gatewayv1.GroupName)),
+			Kind:        ptr.To(gatewayv1.Kind(kindGateway)),
+			Namespace:   new(gatewayv1.Namespace(in.Ref.Namespace)),
+			Name:        gatewayv1.ObjectName(in.Ref.Name),
+			SectionName: new(gatewayv1.SectionName(in.Ref.SectionName)),
+		}},
 		Hostnames: []gatewayv1.Hostname{gatewayv1.Hostname(in.Ref.Host)},
 		Rules:     httpRouteRules(in),
 	}

@@ -24,10 +24,10 @@ func TestServiceUpdateRevertsEveryChange(t *testing.T) {
 			s.Spec.InternalTrafficPolicy = ptr.To(corev1.ServiceInternalTrafficPolicyLocal)
 		},
 		"external traffic":              func(s *corev1.Service) { s.Spec.ExternalTrafficPolicy = corev1.ServiceExternalTrafficPolicyLocal },
-		"distribution":                  func(s *corev1.Service) { s.Spec.TrafficDistribution = ptr.To("PreferClose") },
-		"node ports of a load balancer": func(s *corev1.Service) { s.Spec.AllocateLoadBalancerNodePorts = ptr.To(true) },
+		"distribution":                  func(s *corev1.Service) { s.Spec.TrafficDistribution = new("PreferClose") },
+		"node ports of a load balancer": func(s *corev1.Service) { s.Spec.AllocateLoadBalancerNodePorts = new(true) },
 		"health check":                  func(s *corev1.Service) { s.Spec.HealthCheckNodePort = 30000 },
-		"class of a load balancer":      func(s *corev1.Service) { s.Spec.LoadBalancerClass = ptr.To("example.com/lb") },
+		"class of a load balancer":      func(s *corev1.Service) { s.Spec.LoadBalancerClass = new("example.com/lb") },
 		"sources of a load balancer":    func(s *corev1.Service) { s.Spec.LoadBalancerSourceRanges = []string{"192.0.2.0/24"} },
 		"owner":                         func(s *corev1.Service) { s.OwnerReferences = nil },
 		"label":                         func(s *corev1.Service) { s.Labels["app.kubernetes.io/managed-by"] = "other" },

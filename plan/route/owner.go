@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -19,8 +18,8 @@ func (o Owner) ownerReference() metav1.OwnerReference {
 		Kind:               o.Kind,
 		Name:               o.Name,
 		UID:                o.UID,
-		Controller:         ptr.To(true),
-		BlockOwnerDeletion: ptr.To(true),
+		Controller:         new(true),
+		BlockOwnerDeletion: new(true),
 	}
 }
 

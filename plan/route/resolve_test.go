@@ -12,8 +12,8 @@ import (
 // gatewayOf returns Gateway infra/llm with the given listeners.
 func gatewayOf(listeners ...gatewayv1.Listener) *gatewayv1.Gateway {
 	return &gatewayv1.Gateway{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "infra", Name: "llm"},
-		Spec:       gatewayv1.GatewaySpec{GatewayClassName: "demo", Listeners: listeners},
+		Namespace: "infra", Name: "llm",
+		Spec: gatewayv1.GatewaySpec{GatewayClassName: "demo", Listeners: listeners},
 	}
 }
 
@@ -29,7 +29,7 @@ func listenerOf(name string, change ...func(*gatewayv1.Listener)) gatewayv1.List
 
 func from(f gatewayv1.FromNamespaces, selector map[string]string) func(*gatewayv1.Listener) {
 	return func(l *gatewayv1.Listener) {
-		l.AllowedRoutes = &gatewayv1.AllowedRoutes{Namespaces: &gatewayv1.RouteNamespaces{From: ptr.To(f)}}
+		l.AllowedRoutes = &gatewayv1.AllowedRoutes{Namespaces: &gatewayv1.RouteNamespaces{From: new(f)}}
 		if selector != nil {
 			l.AllowedRoutes.Namespaces.Selector = &metav1.LabelSelector{MatchLabels: selector}
 		}
@@ -41,7 +41,7 @@ func kinds(k ...gatewayv1.RouteGroupKind) func(*gatewayv1.Listener) {
 }
 
 func hostname(h string) func(*gatewayv1.Listener) {
-	return func(l *gatewayv1.Listener) { l.Hostname = ptr.To(gatewayv1.Hostname(h)) }
+	return func(l *gatewayv1.Listener) { l.Hostname = new(gatewayv1.Hostname(h)) }
 }
 
 func protocol(p gatewayv1.ProtocolType, port int32) func(*gatewayv1.Listener) {

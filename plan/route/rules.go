@@ -25,15 +25,11 @@ func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {
 			Filters:  corsFilters(in),
 			Timeouts: in.Timeouts.DeepCopy(),
 			BackendRefs: []gatewayv1.HTTPBackendRef{{
-				BackendRef: gatewayv1.BackendRef{
-					BackendObjectReference: gatewayv1.BackendObjectReference{
-						Group: ptr.To(gatewayv1.Group("")),
-						Kind:  ptr.To(gatewayv1.Kind(kindService)),
-						Name:  gatewayv1.ObjectName(names.Service(in.Owner.Name)),
-						Port:  ptr.To(in.Backend.Port),
-					},
-					Weight: ptr.To[int32](1),
-				},
+				Group:  ptr.To(gatewayv1.Group("")),
+				Kind:   ptr.To(gatewayv1.Kind(kindService)),
+				Name:   gatewayv1.ObjectName(names.Service(in.Owner.Name)),
+				Port:   new(in.Backend.Port),
+				Weight: ptr.To[int32](1),
 			}},
 		})
 	}
@@ -48,7 +44,7 @@ func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatc
 	}
 	for i := range max(1, len(models)) {
 		for _, path := range paths {
-			match := gatewayv1.HTTPRouteMatch{Path: &gatewayv1.HTTPPathMatch{Type: ptr.To(gatewayv1.PathMatchPathPrefix), Value: ptr.To(path)}}
+			match := gatewayv1.HTTPRouteMatch{Path: &gatewayv1.HTTPPathMatch{Type: ptr.To(gatewayv1.PathMatchPathPrefix), Value: new(path)}}
 			if len(models) > 0 {
 				match.Headers = []gatewayv1.HTTPHeaderMatch{{Type: ptr.To(gatewayv1.HeaderMatchExact), Name: modelHeader, Value: models[i]}}
 			}
@@ -79,10 +75,10 @@ func newTimeouts(request, backendRequest string) *gatewayv1.HTTPRouteTimeouts {
 	}
 	t := &gatewayv1.HTTPRouteTimeouts{}
 	if request != "" {
-		t.Request = ptr.To(gatewayv1.Duration(request))
+		t.Request = new(gatewayv1.Duration(request))
 	}
 	if backendRequest != "" {
-		t.BackendRequest = ptr.To(gatewayv1.Duration(backendRequest))
+		t.BackendRequest = new(gatewayv1.Duration(backendRequest))
 	}
 	return t
 }

@@ -2,7 +2,6 @@ package state
 
 import (
 	appsv1 "k8s.io/api/apps/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -124,7 +123,7 @@ func (r *Revisions) setRemovedRoles(roles []workloadv1alpha1.Role) {
 		latest := int64(-1)
 		for _, o := range r.objects {
 			if n, ok := revision.RecordedReplicas(o)[roles[i].Name]; ok && o.Revision > latest {
-				roles[i].Replicas, latest = ptr.To(n), o.Revision
+				roles[i].Replicas, latest = new(n), o.Revision
 			}
 		}
 	}

@@ -64,7 +64,7 @@ func (d *diagnoser) gatedByKueue(g *Group) *podproblem.Problem {
 		if p.Labels[kueuepod.LabelQueue] == "" {
 			cause = podproblem.KueueGateWithoutQueue
 		}
-		return &podproblem.Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: kueuepod.WhyGated(p), Details: podproblem.Details{Cause: cause}}
+		return &podproblem.Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: kueuepod.WhyGated(p), Cause: cause}
 	})(d, g)
 }
 

@@ -54,7 +54,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 				s.pending("ms-1-prefill-0-0")
 				s.pending("ms-1-prefill-0-1")
 				pg := s.podGroups[1]
-				pg.Spec.NetworkTopology = &schedulingv1beta1.NetworkTopologySpec{Mode: "hard", HighestTierAllowed: ptr.To(1)}
+				pg.Spec.NetworkTopology = &schedulingv1beta1.NetworkTopologySpec{Mode: "hard", HighestTierAllowed: new(1)}
 				pg.Spec.SubGroupPolicy = []schedulingv1beta1.SubGroupPolicySpec{
 					{NetworkTopology: &schedulingv1beta1.NetworkTopologySpec{Mode: "hard", HighestTierName: "rack"}},
 				}
@@ -185,7 +185,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 			change: func(s *fixture) {
 				delete(s.pods, "ms-1-prefill-0-0")
 				delete(s.pods, "ms-1-prefill-0-1")
-				s.podGroups[1].DeletionTimestamp = ptr.To(metav1.NewTime(now.Add(-time.Minute)))
+				s.podGroups[1].DeletionTimestamp = new(metav1.NewTime(now.Add(-time.Minute)))
 				s.podGroups[1].Finalizers = []string{"example.com/hold"}
 			},
 			input: func(in *Input) { in.Groups[1].Available = false },

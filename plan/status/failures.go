@@ -53,7 +53,7 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 		set(st, ms.Generation, now, condition(workloadv1alpha1.ConditionGangSchedulingReady, false, workloadv1alpha1.ReasonOverwritten, faults[i].Message))
 	}
 	if hasCollision(faults) {
-		st.CollisionCount = ptr.To(ptr.Deref(st.CollisionCount, 0) + 1)
+		st.CollisionCount = new(ptr.Deref(st.CollisionCount, 0) + 1)
 	}
 	worst, count := worstFault(faults)
 	if worst == nil {

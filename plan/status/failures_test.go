@@ -35,7 +35,7 @@ func TestFaultKeepsTransitionTimeOfUnchangedStatus(t *testing.T) {
 	if got := summaryOf(planned, "Ready").Status; got != metav1.ConditionTrue {
 		t.Fatalf("planned Ready is %s", got)
 	}
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "ms-2-prefill-0-0"}}
+	pod := &corev1.Pod{Name: "ms-2-prefill-0-0"}
 	faults := []action.Fault{{Action: action.Action{Verb: action.Create, Object: pod}, Kind: action.QuotaExceeded, Message: "exceeded quota"}}
 	st, events := WithFaults(s.ms, planned, faults, route.Output{}, now)
 	want := metav1.Condition{Type: "Ready", Status: "False", ObservedGeneration: 3, LastTransitionTime: metav1.NewTime(t0), Reason: "CreateFailed", Message: "exceeded quota"}
@@ -48,7 +48,7 @@ func TestFaultKeepsTransitionTimeOfUnchangedStatus(t *testing.T) {
 }
 
 func TestWithFaults(t *testing.T) {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "ms-0-prefill-0-0"}}
+	pod := &corev1.Pod{Name: "ms-0-prefill-0-0"}
 	fault := func(verb action.Verb, o action.Object, kind action.FaultKind, message string) action.Fault {
 		return action.Fault{Action: action.Action{Verb: verb, Object: o}, Kind: kind, Message: message}
 	}

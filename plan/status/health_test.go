@@ -88,7 +88,7 @@ func TestHealthInOtherTools(t *testing.T) {
 			ready: "AllGroupsAvailable", want: gangwaytesting.Health{KStatus: status.InProgressStatus, ArgoCD: "Progressing"},
 		},
 		"being deleted": {
-			after: func(ms *workloadv1alpha1.ModelServing) { ms.DeletionTimestamp = ptr.To(metav1.NewTime(now)) },
+			after: func(ms *workloadv1alpha1.ModelServing) { ms.DeletionTimestamp = new(metav1.NewTime(now)) },
 			ready: "AllGroupsAvailable", want: gangwaytesting.Health{KStatus: status.TerminatingStatus, ArgoCD: "Progressing"},
 		},
 		"just created, with the default status of the CRD": {

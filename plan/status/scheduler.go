@@ -34,5 +34,5 @@ func (d *diagnoser) queueRejects(g *Group) *podproblem.Problem {
 	if scheduled, _ := d.gangScheduled(g); scheduled >= g.ActivePods && isComplete(g) {
 		return nil
 	}
-	return &podproblem.Problem{Reason: refusal.Reason, Message: refusal.Message, Details: podproblem.Details{Cause: podproblem.QueueRefusal}}
+	return &podproblem.Problem{Reason: refusal.Reason, Message: refusal.Message, Cause: podproblem.QueueRefusal}
 }

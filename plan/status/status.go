@@ -102,7 +102,7 @@ type Output struct {
 // Report computes the complete status.
 func Report(in Input) Output {
 	st := count(&in)
-	r := &report{diagnoser: diagnoser{Input: &in}, rollout: observeRollout(&in, st.Roles), old: &in.ModelServing.Status, st: &st}
+	r := &report{Input: &in, rollout: observeRollout(&in, st.Roles), old: &in.ModelServing.Status, st: &st}
 	r.download = in.weightsProblem()
 	st.RolloutResumeTime = r.rollout.resumed
 	if r.rollout.rolling && !r.rollout.stalled {

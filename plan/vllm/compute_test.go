@@ -19,7 +19,7 @@ import (
 // readySnapshot returns a VLLMService with 2 Ready replicas whose objects are all up to date.
 func readySnapshot(change ...func(*Snapshot)) Snapshot {
 	v := &v1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "qwen", UID: "qwen-uid", Generation: 4},
+		Namespace: "team", Name: "qwen", UID: "qwen-uid", Generation: 4,
 		Spec: v1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v0.11.0", ModelPath: "/models/qwen", ModelName: "qwen", Replicas: ptr.To[int32](2),
 			Storage:    v1alpha1.Storage{PVCName: "models", MountPath: "/models"},
@@ -79,11 +79,11 @@ func writes(p Plan) map[string][]string {
 }
 
 func setOtherController(obj metav1.Object) {
-	obj.SetOwnerReferences([]metav1.OwnerReference{{Kind: "Rollout", Name: "web", UID: "web", Controller: ptr.To(true)}})
+	obj.SetOwnerReferences([]metav1.OwnerReference{{Kind: "Rollout", Name: "web", UID: "web", Controller: new(true)}})
 }
 
 func podOf(name string, conditions ...corev1.PodCondition) *corev1.Pod {
-	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{Conditions: conditions}}
+	return &corev1.Pod{Name: name, Status: corev1.PodStatus{Conditions: conditions}}
 }
 
 func TestCompute(t *testing.T) {

@@ -36,8 +36,8 @@ func Deployment(v *aiinfrav1alpha1.VLLMService) *appsv1.Deployment {
 
 func newDeployment(v *aiinfrav1alpha1.VLLMService, r *record) *appsv1.Deployment {
 	d := &appsv1.Deployment{
-		TypeMeta:   metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: names.Deployment(v.Name)},
+		APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment",
+		Namespace: v.Namespace, Name: names.Deployment(v.Name),
 		Spec: appsv1.DeploymentSpec{
 			// The selector is immutable, so it contains nothing that a user can change.
 			Selector: &metav1.LabelSelector{MatchLabels: selector(v)},
@@ -78,13 +78,13 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, r *record) {
 	in := route.ForVLLMService(v)
 	in.Owner.SetMetadata(d, in.Labels, in.UserLabels)
-	d.Spec.Replicas = ptr.To(ptr.Deref(v.Spec.Replicas, 1))
+	d.Spec.Replicas = new(ptr.Deref(v.Spec.Replicas, 1))
 	d.Spec.Strategy = strategy(v.Spec.Strategy)
 	d.Spec.MinReadySeconds = 0
 	d.Spec.RevisionHistoryLimit = ptr.To[int32](10)
 	// Add the drain time to the deadline, because a new Pod may have to wait for the GPUs of a draining Pod.
 	deadline := int64(progressDeadlineSeconds(v)) + newTermination(&v.Spec, r.Source.WaitsForRequests).maxDrainSeconds
-	d.Spec.ProgressDeadlineSeconds = ptr.To(int32(min(deadline, math.MaxInt32)))
+	d.Spec.ProgressDeadlineSeconds = new(int32(min(deadline, math.MaxInt32)))
 	d.Spec.Template.Labels = maps.Clone(r.Template.Labels)
 	d.Spec.Template.Annotations = podAnnotations(d, r.Template.Annotations)
 	delete(d.Annotations, annotationPodAnnotations)
@@ -152,12 +152,12 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, waitsForRequests bool) corev1.PodSp
 		DeprecatedServiceAccount: s.ServiceAccountName,
 		// With service links, a Service named "vllm" sets VLLM_PORT=tcp://..., which vLLM rejects as an
 		// invalid value of its own setting.
-		EnableServiceLinks:            ptr.To(false),
+		EnableServiceLinks:            new(false),
 		DNSPolicy:                     corev1.DNSClusterFirst,
 		RestartPolicy:                 corev1.RestartPolicyAlways,
 		SecurityContext:               cmp.Or(s.PodSecurityContext, &corev1.PodSecurityContext{}),
 		TopologySpreadConstraints:     s.TopologySpreadConstraints,
-		TerminationGracePeriodSeconds: ptr.To(end.gracePeriodSeconds()),
+		TerminationGracePeriodSeconds: new(end.gracePeriodSeconds()),
 	}
 	if s.Weights != nil {
 		addWeightsHelpers(&pod, s.Weights)

@@ -6,7 +6,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/weights/initcontainer"
 	"github.com/gangway-serving/gangway/plan/internal/apiserverdefaults"
@@ -47,7 +46,7 @@ func defaultEnv(env []corev1.EnvVar) []corev1.EnvVar {
 			from.FieldRef.APIVersion = "v1"
 		}
 		if from.FileKeyRef != nil && from.FileKeyRef.Optional == nil {
-			from.FileKeyRef.Optional = ptr.To(false)
+			from.FileKeyRef.Optional = new(false)
 		}
 		// The API server stores an omitted quantity as 0.
 		if from.ResourceFieldRef != nil && from.ResourceFieldRef.Divisor.IsZero() {
@@ -86,14 +85,14 @@ func strategy(s *appsv1.DeploymentStrategy) appsv1.DeploymentStrategy {
 	}
 	rolling := out.RollingUpdate
 	if rolling.MaxUnavailable == nil {
-		rolling.MaxUnavailable = ptr.To(intstr.FromInt32(1))
+		rolling.MaxUnavailable = new(intstr.FromInt32(1))
 	}
 	if rolling.MaxSurge == nil {
 		surge := int32(0)
 		if isZero(*rolling.MaxUnavailable) {
 			surge = 1
 		}
-		rolling.MaxSurge = ptr.To(intstr.FromInt32(surge))
+		rolling.MaxSurge = new(intstr.FromInt32(surge))
 	}
 	return out
 }

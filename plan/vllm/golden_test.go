@@ -12,7 +12,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
@@ -30,7 +29,7 @@ func newSnapshot(v *v1alpha1.VLLMService) Snapshot {
 	in.Installed = true
 	if in.Ref != nil {
 		in.Gateway = &gatewayv1.Gateway{
-			ObjectMeta: metav1.ObjectMeta{Namespace: in.Ref.Namespace, Name: in.Ref.Name},
+			Namespace: in.Ref.Namespace, Name: in.Ref.Name,
 			Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{
 				Name: gatewayv1.SectionName(in.Ref.SectionName), Protocol: gatewayv1.HTTPProtocolType, Port: 80,
 			}}},

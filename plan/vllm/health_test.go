@@ -63,7 +63,7 @@ func TestHealthInOtherTools(t *testing.T) {
 			want:  gangwaytesting.Health{KStatus: status.InProgressStatus, ArgoCD: "Progressing"},
 		},
 		"being deleted": {
-			after: func(v *v1alpha1.VLLMService) { v.DeletionTimestamp = ptr.To(metav1.NewTime(now)) },
+			after: func(v *v1alpha1.VLLMService) { v.DeletionTimestamp = new(metav1.NewTime(now)) },
 			want:  gangwaytesting.Health{KStatus: status.TerminatingStatus, ArgoCD: "Progressing"},
 		},
 		"just created, with the default status of the CRD": {

@@ -16,10 +16,9 @@ import (
 )
 
 func ownPod(name string, age time.Duration) *gangwaytesting.PodWrapper {
-	return &gangwaytesting.PodWrapper{Pod: corev1.Pod{Spec: corev1.PodSpec{NodeName: "gpu-1"}, ObjectMeta: metav1.ObjectMeta{
+	return &gangwaytesting.PodWrapper{Spec: corev1.PodSpec{NodeName: "gpu-1"},
 		Name: name, CreationTimestamp: metav1.NewTime(now.Add(-age)), Labels: map[string]string{"pod-template-hash": "abc"},
-		OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-abc", Controller: new(true)}},
-	}}}
+		OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-abc", Controller: new(true)}}}
 }
 
 func rejectedPod(name string, age time.Duration) *gangwaytesting.PodWrapper {

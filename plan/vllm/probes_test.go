@@ -15,7 +15,7 @@ func TestProgressDeadlineCoversTheStartupBudget(t *testing.T) {
 		want    int32
 	}{
 		"by default: 30 minutes and 10 more": {nil, 2400},
-		"the startup probe is disabled":      {&v1alpha1.Probe{Enabled: ptr.To(false)}, 2400},
+		"the startup probe is disabled":      {&v1alpha1.Probe{Enabled: new(false)}, 2400},
 		"a startup probe with its own values": {
 			&v1alpha1.Probe{InitialDelaySeconds: ptr.To[int32](60), PeriodSeconds: ptr.To[int32](30), FailureThreshold: ptr.To[int32](10)}, 960,
 		},

@@ -59,7 +59,7 @@ func (c *kueueCluster) snapshot() Snapshot {
 	s.Route.UserLabels = route.ForVLLMService(c.v).UserLabels
 	if c.isEnabled {
 		canGetLabel := c.d == nil || kueue.QueueOf(c.d) == "" && c.d.Status.ReadyReplicas == 0
-		s.Kueue = kueue.ForDeployment{Scheduler: kueue.Scheduler{Enabled: true, Served: true}, Workloads: c.workloads, HasDefaultQueue: c.hasDefaultQueue && canGetLabel}
+		s.Kueue = kueue.ForDeployment{Enabled: true, Served: true, Workloads: c.workloads, HasDefaultQueue: c.hasDefaultQueue && canGetLabel}
 	}
 	return s
 }

@@ -2,7 +2,6 @@ package vllm
 
 import (
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
@@ -57,12 +56,12 @@ func sourceWithWeights(v *v1alpha1.VLLMService, commit string, choice weightsmou
 // template generates a Pod template with this release's defaults. bytes is the size of the weights, or 0 if it is
 // unknown.
 func (src *source) template(bytes int64) corev1.PodTemplateSpec {
-	v := &v1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: src.Name}, Spec: *src.Spec.DeepCopy()}
+	v := &v1alpha1.VLLMService{Name: src.Name, Spec: *src.Spec.DeepCopy()}
 	if v.Spec.Weights != nil && src.Files != nil {
 		mountWeights(&v.Spec, src.Files, bytes)
 	}
 	return corev1.PodTemplateSpec{
-		ObjectMeta: metav1.ObjectMeta{Labels: podLabels(v), Annotations: v.Spec.PodAnnotations},
-		Spec:       podSpec(v, src.WaitsForRequests),
+		Labels: podLabels(v), Annotations: v.Spec.PodAnnotations,
+		Spec: podSpec(v, src.WaitsForRequests),
 	}
 }

@@ -109,8 +109,8 @@ func (c *cluster) settle() {
 
 // syncReplicaSet gives the template's ReplicaSet the Deployment's annotations, as the Deployment controller does.
 func (c *cluster) syncReplicaSet() {
-	set := appsv1.ReplicaSet{Spec: appsv1.ReplicaSetSpec{Template: c.template()}}
-	set.Annotations = maps.Clone(c.Deployment.Annotations)
+	set := appsv1.ReplicaSet{Spec: appsv1.ReplicaSetSpec{Template: c.template()},
+		Annotations: maps.Clone(c.Deployment.Annotations)}
 	set.Spec.Template.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "abc"
 	i := slices.IndexFunc(c.RunningReplicaSets, func(other appsv1.ReplicaSet) bool { return equality.Semantic.DeepEqual(other.Spec, set.Spec) })
 	if i < 0 {
@@ -190,7 +190,7 @@ var (
 		"drainSeconds": func(s *v1alpha1.VLLMServiceSpec) { gatewayRefOf(s).DrainSeconds = new(int32(77)) },
 		"probe":        func(s *v1alpha1.VLLMServiceSpec) { s.StartupProbe = &v1alpha1.Probe{Path: "/started"} },
 		"volume": func(s *v1alpha1.VLLMServiceSpec) {
-			s.Volumes = append(s.Volumes, corev1.Volume{Name: "added", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+			s.Volumes = append(s.Volumes, corev1.Volume{Name: "added", EmptyDir: &corev1.EmptyDirVolumeSource{}})
 		},
 	}
 )

@@ -35,5 +35,5 @@ func storageVolumes(s *v1alpha1.VLLMServiceSpec) []corev1.Volume {
 		return nil
 	}
 	claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: s.Storage.PVCName, ReadOnly: ptr.Deref(s.Storage.ReadOnly, true)}
-	return []corev1.Volume{{Name: volumeModel, VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}}}
+	return []corev1.Volume{{Name: volumeModel, PersistentVolumeClaim: claim}}
 }

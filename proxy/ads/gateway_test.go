@@ -17,7 +17,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	apitypes "k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/discovery"
@@ -123,7 +122,7 @@ func TestAListenerThatCannotBeOpenedIsReported(t *testing.T) {
 	go func() { defer close(ended); client.Run(ctx) }()
 	defer func() { cancel(); <-ended; p.Close(); _ = connection.Close() }()
 	want := discovery.Report{
-		Node: "ai/llm/pod-0", Version: r.Version, Healthy: ptr.To(true), Errors: map[string]string{"Listener": "port-80: address already in use"},
+		Node: "ai/llm/pod-0", Version: r.Version, Healthy: new(true), Errors: map[string]string{"Listener": "port-80: address already in use"},
 	}
 	var last discovery.Report
 	for !reflect.DeepEqual(last, want) {

@@ -139,7 +139,7 @@ var known = func() map[protoreflect.FullName]map[protoreflect.Name]bool {
 	all := map[protoreflect.FullName]map[protoreflect.Name]bool{}
 	for message, names := range fields {
 		all[message] = map[protoreflect.Name]bool{}
-		for _, name := range strings.Fields(names) {
+		for name := range strings.FieldsSeq(names) {
 			all[message][protoreflect.Name(name)] = true
 		}
 	}

@@ -68,7 +68,7 @@ func compare(want, got admissionregistrationv1.MutatingWebhook) []string {
 
 // selector returns a label selector in canonical form, so that comparisons ignore the order of requirements and values.
 func selector(s *metav1.LabelSelector) string {
-	parsed, err := metav1.LabelSelectorAsSelector(ptr.To(ptr.Deref(s, metav1.LabelSelector{})))
+	parsed, err := metav1.LabelSelectorAsSelector(new(ptr.Deref(s, metav1.LabelSelector{})))
 	if err != nil {
 		return err.Error() // Not expected, because the API server rejects invalid selectors.
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -19,15 +18,14 @@ import (
 
 // member returns a Pod of the ModelServing "sample" without scheduler and annotations.
 func member(changes ...func(*corev1.Pod)) *corev1.Pod {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+	pod := &corev1.Pod{
 		Name: "sample-0-prefill-0-0", Namespace: DefaultNamespace,
 		Labels: map[string]string{
 			names.LabelModelServing: "sample", names.LabelGroup: "sample-0", names.LabelRole: "prefill",
 		},
 		OwnerReferences: []metav1.OwnerReference{{
-			APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing", Name: "sample", UID: "sample-uid", Controller: ptr.To(true),
-		}},
-	}}
+			APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing", Name: "sample", UID: "sample-uid", Controller: new(true),
+		}}}
 	pod.Spec.SchedulerName = corev1.DefaultSchedulerName
 	for _, change := range changes {
 		change(pod)

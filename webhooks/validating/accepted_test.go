@@ -91,7 +91,7 @@ func TestValidModelServing(t *testing.T) {
 
 func withGatewayPort(port int32) *workloadv1alpha1.ModelServing {
 	w := valid("sample").Role(MakeRole("prefill").Replicas(2).Obj()).GatewayRef("llm", "http", "llm.example.com")
-	w.Spec.GatewayRef.Port = ptr.To(port)
+	w.Spec.GatewayRef.Port = new(port)
 	return w.Obj()
 }
 

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -20,7 +19,7 @@ func routed(host string) *ModelServingWrapper {
 func listener(name string, protocol gatewayv1.ProtocolType, hostname string) gatewayv1.Listener {
 	l := gatewayv1.Listener{Name: gatewayv1.SectionName(name), Protocol: protocol, Port: 80}
 	if hostname != "" {
-		l.Hostname = ptr.To(gatewayv1.Hostname(hostname))
+		l.Hostname = new(gatewayv1.Hostname(hostname))
 	}
 	return l
 }
@@ -62,7 +61,7 @@ func gatewayMessages() []messageCase {
 	}
 	withTarget := func(role string, port int32) *workloadv1alpha1.ModelServing {
 		w := routed("llm.example.com")
-		w.Spec.GatewayRef.Role, w.Spec.GatewayRef.Port = role, ptr.To(port)
+		w.Spec.GatewayRef.Role, w.Spec.GatewayRef.Port = role, new(port)
 		return w.Obj()
 	}
 	withoutPorts := withTarget("router", 9000)

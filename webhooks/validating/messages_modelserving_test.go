@@ -90,14 +90,14 @@ func modelServingMessages() []messageCase {
 		created("minRoleReplicas of 0", valid("sample").MinRoleReplicas("prefill", 0).MinRoleReplicas("decode", 0).Obj()),
 		created("a topology with an unknown mode, both tier fields, and a negative tier",
 			valid("sample").Topology(
-				&workloadv1alpha1.NetworkTopologySpec{Mode: "strict", HighestTierAllowed: ptr.To(1), HighestTierName: "rack"},
-				&workloadv1alpha1.NetworkTopologySpec{Mode: "hard", HighestTierAllowed: ptr.To(-1)}).Obj()),
+				&workloadv1alpha1.NetworkTopologySpec{Mode: "strict", HighestTierAllowed: new(1), HighestTierName: "rack"},
+				&workloadv1alpha1.NetworkTopologySpec{Mode: "hard", HighestTierAllowed: new(-1)}).Obj()),
 		created("malformed and negative rollout numbers",
 			valid("sample").Partition("-1").MaxUnavailable("a few").MaxSurge("-20%").Obj()),
 		created("numbers in quotes", with(func(w *ModelServingWrapper) {
 			w.Partition("0")
-			w.Spec.RolloutStrategy.RollingUpdateConfiguration.Partition = ptr.To(intstr.FromString("2"))
-			w.Spec.RolloutStrategy.RollingUpdateConfiguration.MaxSurge = ptr.To(intstr.FromString("99999999999999999999%"))
+			w.Spec.RolloutStrategy.RollingUpdateConfiguration.Partition = new(intstr.FromString("2"))
+			w.Spec.RolloutStrategy.RollingUpdateConfiguration.MaxSurge = new(intstr.FromString("99999999999999999999%"))
 		})),
 		created("percentages above 100", valid("sample").Partition("101%").MaxUnavailable("200%").MaxSurge("300%").Obj()),
 		created("maxUnavailable and maxSurge of 0", valid("sample").MaxUnavailable("0").MaxSurge("0%").Obj()),
@@ -143,7 +143,7 @@ func modelServingMessages() []messageCase {
 			w.Rollout(workloadv1alpha1.ServingGroupRollingUpdate)
 			w.Spec.RolloutStrategy.ProgressDeadlineSeconds = ptr.To[int32](600)
 			w.Spec.RolloutStrategy.RoleCoordination = &apiextensionsv1.JSON{Raw: []byte(`{"maxSkew": "10%"}`)}
-			w.Spec.Template.Roles[0].MaxSurge = ptr.To(intstr.FromInt32(1))
+			w.Spec.Template.Roles[0].MaxSurge = new(intstr.FromInt32(1))
 		})),
 		coordinated(`"prefill"`),
 		coordinated(`{"maxskw": "10%"}`),

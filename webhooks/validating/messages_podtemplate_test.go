@@ -64,7 +64,7 @@ func podTemplateMessages() []messageCase {
 		})),
 		created("scheduler, host names and restart policies", template(func(t *workloadv1alpha1.PodTemplateSpec) {
 			t.Spec.SchedulerName = "default-scheduler"
-			t.Spec.Hostname, t.Spec.Subdomain, t.Spec.HostnameOverride = "server", "servers", ptr.To("server")
+			t.Spec.Hostname, t.Spec.Subdomain, t.Spec.HostnameOverride = "server", "servers", new("server")
 			t.Spec.RestartPolicy = corev1.RestartPolicyNever
 			t.Spec.Containers[0].RestartPolicy = ptr.To(corev1.ContainerRestartPolicyNever)
 		})),

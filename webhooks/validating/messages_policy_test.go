@@ -14,7 +14,7 @@ func policyMessages() []messageCase {
 		return messageCase{name, func() (field.ErrorList, []validating.Warning) { return nil, validating.Policy(policy, state) }}
 	}
 	limit := func(name string) *gangwayv1alpha1.TokenPolicy {
-		p := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		p := &gangwayv1alpha1.TokenPolicy{Name: name}
 		gateway := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: "llm"}
 		p.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: gateway}}
 		return p
@@ -39,7 +39,7 @@ func policyMessages() []messageCase {
 	listed.Spec.Clients = []gangwayv1alpha1.TokenPolicyClient{{Name: "a", ClaimValues: &[]string{"/staff"}, Users: &[]gangwayv1alpha1.TokenPolicyUser{
 		{Name: "alice@example.com", Budget: gangwayv1alpha1.TokenPolicyBudget{Cost: "5", AllowFreeModels: true}},
 	}}}
-	newer := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Name: "newer"}}
+	newer := &gangwayv1alpha1.ModelAutoscaler{Name: "newer"}
 	return []messageCase{
 		of("a policy without its target", limit("a"), validating.PolicyState{Targets: map[int]validating.PolicyTarget{0: {}}}),
 		of("a policy that loses a conflict", limit("c"), validating.PolicyState{Others: []metav1.Object{limit("b"), limit("a")}}),

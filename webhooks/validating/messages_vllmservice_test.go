@@ -31,7 +31,7 @@ func qwen(changes ...func(*aiinfrav1alpha1.VLLMService)) *aiinfrav1alpha1.VLLMSe
 			Requests: corev1.ResourceList{"cpu": resource.MustParse("2"), "nvidia.com/gpu": resource.MustParse("1")},
 			Limits:   corev1.ResourceList{"cpu": resource.MustParse("4"), "nvidia.com/gpu": resource.MustParse("1")},
 		},
-		Storage:    aiinfrav1alpha1.Storage{PVCName: "models", MountPath: "/data/models", ReadOnly: ptr.To(true)},
+		Storage:    aiinfrav1alpha1.Storage{PVCName: "models", MountPath: "/data/models", ReadOnly: new(true)},
 		EngineArgs: aiinfrav1alpha1.EngineArgs{Dtype: "auto", MaxModelLen: 4096, MaxNumSeqs: 8},
 	}
 	for _, change := range changes {
@@ -135,15 +135,15 @@ func vllmServiceMessages() []messageCase {
 		}),
 		createdVLLM("maxUnavailable and maxSurge of 0", func(v *aiinfrav1alpha1.VLLMService) {
 			v.Spec.Strategy = &appsv1.DeploymentStrategy{RollingUpdate: &appsv1.RollingUpdateDeployment{
-				MaxUnavailable: ptr.To(intstr.FromString("0%")), MaxSurge: ptr.To(intstr.FromInt32(0)),
+				MaxUnavailable: new(intstr.FromString("0%")), MaxSurge: new(intstr.FromInt32(0)),
 			}}
 		}),
-		createdVLLM("a shared memory of 0 bytes", func(v *aiinfrav1alpha1.VLLMService) { v.Spec.ShmSize = ptr.To(resource.MustParse("0")) }),
+		createdVLLM("a shared memory of 0 bytes", func(v *aiinfrav1alpha1.VLLMService) { v.Spec.ShmSize = new(resource.MustParse("0")) }),
 		{"VLLMService: a template that the API server rejects", func() (field.ErrorList, []validating.Warning) {
 			s := installed
 			s.PodTemplates = []validating.PodTemplateResult{{Paths: []string{"spec"}, Causes: vllmServiceCauses(), Rejection: "no PriorityClass with name high was found"}}
 			return validating.VLLMService(qwen(func(v *aiinfrav1alpha1.VLLMService) {
-				v.Spec.Storage.SubPath, v.Spec.ShmSize = "qwen", ptr.To(resource.MustParse("1Gi"))
+				v.Spec.Storage.SubPath, v.Spec.ShmSize = "qwen", new(resource.MustParse("1Gi"))
 			}), s)
 		}},
 		createdVLLM("an empty gatewayRef", func(v *aiinfrav1alpha1.VLLMService) { v.Spec.GatewayRef = &aiinfrav1alpha1.GatewayReference{} }),

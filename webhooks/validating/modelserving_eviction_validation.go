@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
@@ -143,23 +144,24 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 // being evicted. roles is the phrase for the roles that need a maxSurge under RoleRollingUpdate.
 func blockedDrainWarning(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32, roles string) Warning {
 	required := minimum.Of(replicas)
-	remedies := fmt.Sprintf("lower it to %d", replicas-1)
+	var remedies strings.Builder
+	remedies.WriteString(fmt.Sprintf("lower it to %d", replicas-1))
 	// Checking the next 100 replica counts is enough, because even a minimum of 99% leaves one of 100 replicas
 	// evictable.
 	for more := int64(required) + 1; more <= min(int64(required)+100, math.MaxInt32); more++ {
 		if int64(minimum.Of(int32(more))) < more {
-			remedies += fmt.Sprintf(", or use %d replicas", more)
+			remedies.WriteString(fmt.Sprintf(", or use %d replicas", more))
 			break
 		}
 	}
 	switch {
 	case required > int(replicas):
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
-		remedies += ", or set maxSurge of " + roles + " to 1"
+		remedies.WriteString(", or set maxSurge of " + roles + " to 1")
 	default:
-		remedies += ", or set rollingUpdateConfiguration.maxSurge to 1"
+		remedies.WriteString(", or set rollingUpdateConfiguration.maxSurge to 1")
 	}
-	return warnEvictionNever.warn(path, "it requires %d of %d replicas: %s", required, replicas, remedies)
+	return warnEvictionNever.warn(path, "it requires %d of %d replicas: %s", required, replicas, remedies.String())
 }
 
 func blocksDrains(minimum int, replicas int32, surges bool) bool {

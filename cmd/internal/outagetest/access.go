@@ -7,7 +7,6 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
@@ -30,12 +29,12 @@ type Access struct {
 func NewAccess(t testing.TB, server *kubetest.APIServer) *Access {
 	t.Helper()
 	namespace := server.Namespace(t, nil)
-	a := &Access{t: t, server: server, account: &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "replica"}}}
+	a := &Access{t: t, server: server, account: &corev1.ServiceAccount{Namespace: namespace, Name: "replica"}}
 	a.must(server.Client.Create(t.Context(), a.account))
 	a.must(server.Client.Create(t.Context(), &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "cluster-admin"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: a.account.Name}},
+		Name:     namespace,
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: a.account.Name}},
 	}))
 	server.AwaitPermission(t, "system:serviceaccount:"+namespace+":"+a.account.Name, namespace, "pods")
 	token := &authenticationv1.TokenRequest{}

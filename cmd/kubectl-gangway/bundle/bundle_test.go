@@ -30,7 +30,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	clocktesting "k8s.io/utils/clock/testing"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -58,7 +57,7 @@ func run(t *testing.T, kubeconfig, namespace string, args ...string) (stdout, st
 	t.Helper()
 	var out, errOut bytes.Buffer
 	o := cli.NewOptions(genericiooptions.IOStreams{Out: &out, ErrOut: &errOut})
-	o.Config.KubeConfig, o.Config.Namespace, o.Config.CacheDir = &kubeconfig, &namespace, ptr.To(t.TempDir())
+	o.Config.KubeConfig, o.Config.Namespace, o.Config.CacheDir = &kubeconfig, &namespace, new(t.TempDir())
 	o.Clock = clocktesting.NewFakePassiveClock(time.Now())
 	cmd := bundle.NewCommand(o)
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true
@@ -135,7 +134,7 @@ func startKubelet(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{GenerateName: "node-"}, Status: corev1.NodeStatus{
+	node := &corev1.Node{GenerateName: "node-", Status: corev1.NodeStatus{
 		Addresses:       []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: host}},
 		DaemonEndpoints: corev1.NodeDaemonEndpoints{KubeletEndpoint: corev1.DaemonEndpoint{Port: int32(number)}},
 	}}
@@ -146,8 +145,8 @@ func startKubelet(t *testing.T) string {
 // pod returns a Pod whose container has restarted once.
 func pod(namespace, name, node string, labels map[string]string, env ...corev1.EnvVar) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: labels},
-		Spec:       corev1.PodSpec{NodeName: node, Containers: []corev1.Container{{Name: "server", Image: "x", Env: env}}},
+		Namespace: namespace, Name: name, Labels: labels,
+		Spec: corev1.PodSpec{NodeName: node, Containers: []corev1.Container{{Name: "server", Image: "x", Env: env}}},
 		Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
 			Name: "server", RestartCount: 1, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
 		}}},
@@ -171,17 +170,17 @@ func TestBundleContainsNoSecrets(t *testing.T) {
 	}
 	create(t, modelPod,
 		&appsv1.ControllerRevision{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "sample-old", OwnerReferences: owner},
-			Revision:   1, Data: runtime.RawExtension{Raw: template},
+			Namespace: namespace, Name: "sample-old", OwnerReferences: owner,
+			Revision: 1, Data: runtime.RawExtension{Raw: template},
 		},
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "sample"}, StringData: map[string]string{"token": secret}},
+		&corev1.Secret{Namespace: namespace, Name: "sample", StringData: map[string]string{"token": secret}},
 		&corev1.Event{
-			ObjectMeta:     metav1.ObjectMeta{Namespace: namespace, Name: "failed"},
+			Namespace: namespace, Name: "failed",
 			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: "sample-0-a-0-0"},
 			Reason:         "Failed", Message: "cannot log in with " + secret,
 		},
 		&appsv1.Deployment{
-			ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: "gangway", Labels: gangwayLabels},
+			Namespace: system, Name: "gangway", Labels: gangwayLabels,
 			Spec: appsv1.DeploymentSpec{
 				Selector: &metav1.LabelSelector{MatchLabels: gangwayLabels},
 				Template: corev1.PodTemplateSpec{
@@ -246,13 +245,13 @@ var gangwayLabels = map[string]string{"app.kubernetes.io/name": "gangway"}
 func TestMissingPermissionsDoNotStopTheBundle(t *testing.T) {
 	namespace := server.Namespace(t, nil)
 	create(t, gangwaytesting.MakeModelServing("sample").Namespace(namespace).UID("").Generation(0).Role(gangwaytesting.MakeRole("a").Obj()).Obj(),
-		&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "reader"}, Rules: []rbacv1.PolicyRule{{
+		&rbacv1.Role{Namespace: namespace, Name: "reader", Rules: []rbacv1.PolicyRule{{
 			APIGroups: []string{"workload.serving.volcano.sh"}, Resources: []string{"modelservings"}, Verbs: []string{"get", "list"},
 		}}},
 		&rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "reader"},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "reader"},
-			Subjects:   []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "reader"}},
+			Namespace: namespace, Name: "reader",
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "reader"},
+			Subjects: []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "reader"}},
 		})
 	t.Chdir(t.TempDir())
 	server.AwaitPermission(t, "reader", namespace, "modelservings.workload.serving.volcano.sh")
@@ -281,8 +280,8 @@ func TestBundleHasTheDownloadWithoutItsToken(t *testing.T) {
 		corev1.EnvVar{Name: "HF_ENDPOINT", Value: "https://user:planted-password@mirror.example"})
 	download.Spec.RestartPolicy = corev1.RestartPolicyOnFailure
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "download", OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)}},
-		Spec:       batchv1.JobSpec{Template: corev1.PodTemplateSpec{Spec: *download.Spec.DeepCopy()}},
+		Namespace: namespace, Name: "download", OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
+		Spec: batchv1.JobSpec{Template: corev1.PodTemplateSpec{Spec: *download.Spec.DeepCopy()}},
 	}
 	create(t, job)
 	download.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(job, batchv1.SchemeGroupVersion.WithKind("Job"))}
@@ -330,7 +329,7 @@ func TestBundleHasTheDRAObjects(t *testing.T) {
 	namespace, spec := server.Namespace(t, nil), nvidia.ClaimSpec(dra.ClassGPU, 1)
 	create(t, gangwaytesting.MakeModelServing("sample").Namespace(namespace).UID("").Generation(0).Role(gangwaytesting.MakeRole("a").Obj()).Obj(),
 		nvidia.Template(namespace, "one-gpu", spec),
-		&resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "shared"}, Spec: spec})
+		&resourcev1.ResourceClaim{Namespace: namespace, Name: "shared", Spec: spec})
 	for _, obj := range []client.Object{&nvidia.Classes()[0], nvidia.Slice("gpu-node", nvidia.L4, 1)} {
 		create(t, obj)
 		t.Cleanup(func() { _ = server.Client.Delete(context.Background(), obj) })

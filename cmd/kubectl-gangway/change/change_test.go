@@ -313,7 +313,7 @@ func TestResumeWarnsOnlyIfAManifestSetsPaused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			env := newTestEnvWithoutManager(t)
-			ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "sample"}}
+			ms := &workloadv1alpha1.ModelServing{Namespace: env.ns, Name: "sample"}
 			manifest := fmt.Appendf(nil, `{"apiVersion": %q, "kind": "ModelServing", "metadata": {"name": "sample"%s}, "spec": {"rolloutStrategy": {%s}, %s}}`,
 				workloadv1alpha1.GroupVersion, tc.metadata, tc.strategy, spec)
 			if err := env.client.Patch(t.Context(), ms, client.RawPatch(types.ApplyPatchType, manifest), client.FieldOwner("kustomize-controller")); err != nil {
@@ -336,10 +336,9 @@ func TestCompletionOffersTheServingGroupsThatExist(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, ordinal := range []int{10, 2, 2} {
-		pod := &corev1.Pod{Spec: PodTemplate("a").Spec, ObjectMeta: metav1.ObjectMeta{
+		pod := &corev1.Pod{Spec: PodTemplate("a").Spec,
 			Namespace: env.ns, Name: fmt.Sprint("pod-", i), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
-			Labels: map[string]string{names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, ordinal)},
-		}}
+			Labels: map[string]string{names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, ordinal)}}
 		if err := env.client.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)
 		}

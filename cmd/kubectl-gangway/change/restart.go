@@ -143,7 +143,7 @@ func (r *restart) now() string { return r.Clock.Now().Format(time.RFC3339Nano) }
 // restartDeployment restarts the Pods of a VLLMService, normally by annotating the Pod template of its Deployment. That
 // works because Gangway preserves the annotations of that template.
 func (r *restart) restartDeployment(ctx context.Context, c client.Client, v *aiinfrav1alpha1.VLLMService) error {
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: names.Deployment(v.Name)}}
+	d := &appsv1.Deployment{Namespace: v.Namespace, Name: names.Deployment(v.Name)}
 	err := c.Get(ctx, client.ObjectKeyFromObject(d), d)
 	if apierrors.IsNotFound(err) {
 		return fmt.Errorf("VLLMService %q has no Deployment; see %s", v.Name, r.kubectl(v.Namespace, "gangway", "why", cli.VLLMService.Argument(v.Name)))

@@ -67,7 +67,7 @@ Rollout limits do not apply to scaling.`,
 		case replicas < 0:
 			return fmt.Errorf("--replicas=%d is invalid: use 0 or higher", replicas)
 		}
-		expected := ptr.To(current)
+		expected := new(current)
 		if !cmd.Flags().Changed("current-replicas") {
 			expected = nil
 		}

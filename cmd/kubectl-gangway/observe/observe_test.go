@@ -115,7 +115,7 @@ func deploy(t *testing.T, namespace string) models {
 		Role(gangwaytesting.MakeRole("prefill").Port(8000).Obj()).
 		Role(gangwaytesting.MakeRole("decode").Workers(1).Obj()).Obj()
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Name: "vllm", Namespace: namespace},
+		Name: "vllm", Namespace: namespace,
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v0.11.0", ModelPath: "/data/models/a", ModelName: "a",
 			Storage:    aiinfrav1alpha1.Storage{PVCName: "models", MountPath: "/data/models"},
@@ -124,16 +124,16 @@ func deploy(t *testing.T, namespace string) models {
 		},
 	}
 	create(t,
-		&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-of-" + namespace}},
+		&corev1.Node{Name: "node-of-" + namespace},
 		&corev1.PersistentVolumeClaim{
-			ObjectMeta: metav1.ObjectMeta{Name: "models", Namespace: namespace},
+			Name: "models", Namespace: namespace,
 			Spec: corev1.PersistentVolumeClaimSpec{
 				AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadOnlyMany},
 				Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},
 			},
 		},
-		&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: "class-of-" + namespace}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "example.com/gateway"}},
-		&gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: "llm", Namespace: namespace}, Spec: gatewayv1.GatewaySpec{
+		&gatewayv1.GatewayClass{Name: "class-of-" + namespace, Spec: gatewayv1.GatewayClassSpec{ControllerName: "example.com/gateway"}},
+		&gatewayv1.Gateway{Name: "llm", Namespace: namespace, Spec: gatewayv1.GatewaySpec{
 			GatewayClassName: gatewayv1.ObjectName("class-of-" + namespace),
 			Listeners:        []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 		}},
@@ -170,7 +170,7 @@ func deploy(t *testing.T, namespace string) models {
 	})
 	stop()
 
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "ms-1-prefill-0-0", Namespace: namespace}}
+	pod := &corev1.Pod{Name: "ms-1-prefill-0-0", Namespace: namespace}
 	if err := shared.Client.SubResource("binding").Create(t.Context(), pod, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: "node-of-" + namespace}}); err != nil {
 		t.Fatal(err)
 	}
@@ -341,9 +341,9 @@ func viewer(t *testing.T, namespace string) *rest.Config {
 	create(t, role)
 	for _, name := range []string{role.Name, "system:aggregate-to-view"} {
 		create(t, &rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{GenerateName: "viewer-", Namespace: namespace},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: "viewer"}},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
+			GenerateName: "viewer-", Namespace: namespace,
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: "viewer"}},
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
 		})
 	}
 	shared.AwaitPermission(t, "viewer", namespace, "pods")

@@ -86,7 +86,7 @@ func scaleRoles(obj *unstructured.Unstructured, serving int32, all []gangwayv1al
 			continue
 		}
 		scaled := ms.DeepCopy()
-		scaled.Spec.Template.Roles[d.Change.Index].Replicas = ptr.To(d.Change.To)
+		scaled.Spec.Template.Roles[d.Change.Index].Replicas = new(d.Change.To)
 		if errs, _ := validating.ModelServingUpdate(scaled, ms, validating.ClusterState{}); len(errs) == 0 {
 			ms, accepted = scaled, append(accepted, *d.Change)
 		}

@@ -47,7 +47,7 @@ func TestDirectoryAgreesWithCluster(t *testing.T) {
 	c := sharedCluster(t)
 	kubetest.NeedsKubernetes(t, c.Config, "1.34")
 	for name, controller := range controllerOfClass {
-		class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}
+		class := &gatewayv1.GatewayClass{Name: name, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}
 		if err := c.Client.Create(t.Context(), class); client.IgnoreAlreadyExists(err) != nil {
 			t.Fatal(err)
 		}

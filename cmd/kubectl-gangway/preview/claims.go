@@ -48,7 +48,7 @@ func (p *planner) planClaims(ctx context.Context) (rejected []Object, _ error) {
 		if obj.GroupVersionKind().GroupKind() == computeDomainKind {
 			// NVIDIA's controller creates this template, which requests no GPUs.
 			name, _, _ := unstructured.NestedString(obj.Object, "spec", "channel", "resourceClaimTemplate", "name")
-			p.claims.templates = append(p.claims.templates, resourcev1.ResourceClaimTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: obj.GetNamespace(), Name: name}})
+			p.claims.templates = append(p.claims.templates, resourcev1.ResourceClaimTemplate{Namespace: obj.GetNamespace(), Name: name})
 		}
 		if !isClaim(obj) {
 			continue

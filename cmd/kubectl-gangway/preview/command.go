@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
@@ -68,7 +67,7 @@ type options struct {
 func NewCommand(o *cli.Options, inventory *nodeinventory.Inventory) *cobra.Command {
 	p := &options{Options: o, inventory: inventory, files: genericclioptions.FileNameFlags{
 		Usage:     "Files, directories, or URLs that contain the objects. Use - for standard input.",
-		Filenames: &[]string{}, Kustomize: ptr.To(""), Recursive: ptr.To(false),
+		Filenames: &[]string{}, Kustomize: new(""), Recursive: new(false),
 	}}
 	cmd := &cobra.Command{
 		Use:     "plan (-f FILENAME | -k DIRECTORY | --from-kthena)",

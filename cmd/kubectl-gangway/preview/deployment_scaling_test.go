@@ -5,7 +5,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -14,8 +13,8 @@ import (
 
 func TestEditWithAScaleDownLooksPastGangwaysOwnPause(t *testing.T) {
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "qwen", UID: "qwen-uid"},
-		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:broken", ModelPath: "Org/a", Replicas: new(int32(4))},
+		Namespace: "team", Name: "qwen", UID: "qwen-uid",
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:broken", ModelPath: "Org/a", Replicas: new(int32(4))},
 	}
 	s := vllm.Snapshot{VLLMService: v, Deployment: vllm.Deployment(v), Route: route.ForVLLMService(v)}
 	s.Deployment.Status = appsv1.DeploymentStatus{Replicas: 4, UpdatedReplicas: 1, AvailableReplicas: 3, UnavailableReplicas: 1}

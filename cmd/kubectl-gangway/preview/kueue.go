@@ -58,8 +58,8 @@ func admittedWorkloads(pods []*corev1.Pod) (all []*kueue.Workload) {
 		if byName[name] == nil {
 			labels := map[string]string{names.LabelModelServing: pod.Labels[names.LabelModelServing]}
 			byName[name] = &kueue.Workload{
-				ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: name, Labels: labels},
-				Status:     kueue.WorkloadStatus{Conditions: []metav1.Condition{{Type: "Admitted", Status: metav1.ConditionTrue}}},
+				Namespace: pod.Namespace, Name: name, Labels: labels,
+				Status: kueue.WorkloadStatus{Conditions: []metav1.Condition{{Type: "Admitted", Status: metav1.ConditionTrue}}},
 			}
 			all = append(all, byName[name])
 		}

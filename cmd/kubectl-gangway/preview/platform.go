@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -32,12 +31,12 @@ func assumePlatform(ctx context.Context, store *memoryclient.Store, objects []*u
 	gateways := map[client.ObjectKey]*gatewayv1.Gateway{}
 	for _, in := range routes {
 		labels := map[string]string{corev1.LabelMetadataName: in.Owner.Namespace}
-		assumed = append(assumed, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: in.Owner.Namespace, Labels: labels}})
+		assumed = append(assumed, &corev1.Namespace{Name: in.Owner.Namespace, Labels: labels})
 		key := client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}
 		if gateways[key] == nil && namecheck.CanExist(key) {
 			gateways[key] = &gatewayv1.Gateway{
-				ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
-				Spec:       gatewayv1.GatewaySpec{GatewayClassName: installedClass},
+				Namespace: key.Namespace, Name: key.Name,
+				Spec: gatewayv1.GatewaySpec{GatewayClassName: installedClass},
 			}
 			assumed = append(assumed, gateways[key])
 		}
@@ -74,7 +73,7 @@ func putUnknown(ctx context.Context, store *memoryclient.Store, assumed []client
 }
 
 func gatewayClass(name string, controller gatewayv1.GatewayController) *gatewayv1.GatewayClass {
-	return &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}
+	return &gatewayv1.GatewayClass{Name: name, Spec: gatewayv1.GatewayClassSpec{ControllerName: controller}}
 }
 
 // reportingController returns the name of the controller that wrote the status of a model's HTTPRoute for its Gateway.

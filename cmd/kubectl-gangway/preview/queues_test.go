@@ -49,7 +49,7 @@ func TestRunningModelsJoinAKueueQueue(t *testing.T) {
 		Allocatable: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("10")},
 		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 	}}
-	withNode := &nodeinventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}}
+	withNode := &nodeinventory.Inventory{Cluster: capacity.New([]corev1.Node{node}, nil)}
 	planJoining := func(model string) preview.Object {
 		namespace := c.namespace(t)
 		c.kubectl(t, namespace, "apply", "--validate=false", "-f", writeFile(t, model))

@@ -17,7 +17,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -125,7 +124,7 @@ func (e *environment) createUserRoles() {
 	if err != nil {
 		e.Fatal(err)
 	}
-	for _, document := range strings.Split(string(manifest), "\n---\n") {
+	for document := range strings.SplitSeq(string(manifest), "\n---\n") {
 		role := &rbacv1.ClusterRole{}
 		if err := yaml.UnmarshalStrict([]byte(document), role); err != nil {
 			e.Fatal(err)
@@ -217,9 +216,9 @@ func TestCommand(t *testing.T) {
 		e.createUserRoles()
 		for _, role := range []string{"system:aggregate-to-view", "gangway-view"} {
 			binding := &rbacv1.RoleBinding{
-				ObjectMeta: metav1.ObjectMeta{Name: role, Namespace: e.namespace},
-				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
-				Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "reader"}},
+				Name: role, Namespace: e.namespace,
+				RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
+				Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "reader"}},
 			}
 			if err := server.Client.Create(t.Context(), binding); err != nil {
 				t.Fatal(err)
@@ -230,7 +229,7 @@ func TestCommand(t *testing.T) {
 
 	t.Run("a user who may only read ModelServings", func(t *testing.T) {
 		e := &environment{T: t, APIServer: server, namespace: e.namespace}
-		role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Name: "models", Namespace: e.namespace}, Rules: []rbacv1.PolicyRule{
+		role := &rbacv1.Role{Name: "models", Namespace: e.namespace, Rules: []rbacv1.PolicyRule{
 			{APIGroups: []string{workloadv1alpha1.GroupName}, Resources: []string{"modelservings"}, Verbs: []string{"get", "list"}},
 		}}
 		binding := &rbacv1.RoleBinding{

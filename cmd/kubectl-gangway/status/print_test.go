@@ -91,7 +91,7 @@ func TestModelServing(t *testing.T) {
 		},
 		"deleting": func(t *testing.T) *fixture.Fixture {
 			f := fixture.New(t, model(2)).Converge()
-			f.ModelServing.DeletionTimestamp = ptr.To(metav1.NewTime(f.Now.Add(-10 * time.Second)))
+			f.ModelServing.DeletionTimestamp = new(metav1.NewTime(f.Now.Add(-10 * time.Second)))
 			for _, p := range f.Pods {
 				f.Pod(p.Name).Terminating(f.Now)
 			}
@@ -102,8 +102,8 @@ func TestModelServing(t *testing.T) {
 			f := fixture.New(t, model(1))
 			f.Now = f.Now.Add(10 * time.Minute)
 			f.Leader = &coordinationv1.Lease{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "gangway-system", Name: "gangway"},
-				Spec:       coordinationv1.LeaseSpec{RenewTime: ptr.To(metav1.NewMicroTime(fixture.StartTime.Add(-time.Hour)))},
+				Namespace: "gangway-system", Name: "gangway",
+				Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(fixture.StartTime.Add(-time.Hour)))},
 			}
 			return f
 		},
@@ -153,12 +153,12 @@ func TestHintAboutMoreFindingsAddressesTheSameModel(t *testing.T) {
 }
 
 func TestVLLMService(t *testing.T) {
-	v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "qwen", Namespace: "team", UID: "qwen-uid", Generation: 1}}
+	v := &aiinfrav1alpha1.VLLMService{Name: "qwen", Namespace: "team", UID: "qwen-uid", Generation: 1}
 	v.Spec.Replicas, v.Spec.Storage.PVCName = ptr.To[int32](2), "models"
 	s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v)}
 	s.Deployment = vllm.Deployment(v)
-	s.PVC = &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "models"}, Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimPending}}
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "qwen-7d9f-x2b4k"}, Spec: s.Deployment.Spec.Template.Spec}
+	s.PVC = &corev1.PersistentVolumeClaim{Name: "models", Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimPending}}
+	pod := &corev1.Pod{Name: "qwen-7d9f-x2b4k", Spec: s.Deployment.Spec.Template.Spec}
 	s.Pods = []*corev1.Pod{gangwaytesting.WrapPod(pod, fixture.StartTime).Unschedulable(fixture.StartTime, `persistentvolumeclaim "models" is not bound`).Obj()}
 	now := fixture.StartTime.Add(3 * time.Minute)
 	v.Status = vllm.Compute(s, fixture.StartTime).Status

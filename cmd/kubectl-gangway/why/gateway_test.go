@@ -14,7 +14,7 @@ import (
 
 func TestWhyShowsTheProblemsOfTheGateway(t *testing.T) {
 	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
-	gateway := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: "llm"}, Spec: gatewayv1.GatewaySpec{
+	gateway := &gatewayv1.Gateway{Name: "llm", Spec: gatewayv1.GatewaySpec{
 		GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
 	}}
 	model := gangwaytesting.MakeModelServing("sample").Role(gangwaytesting.MakeRole("server").Obj()).GatewayRef("llm", "http", "llm.example.com")

@@ -69,12 +69,12 @@ func createWithPods(t *testing.T, setStatus func(*corev1.Pod)) (namespace string
 	namespace = server.Namespace(t, nil)
 	ms := newModel().(*workloadv1alpha1.ModelServing)
 	create(t, namespace, ms, &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen"},
-		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v1", ModelPath: "Qwen/Qwen3-0.6B", ModelName: "qwen"},
+		Name: "qwen",
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v1", ModelPath: "Qwen/Qwen3-0.6B", ModelName: "qwen"},
 	})
 	entry := children.Pod(ms, revision.TemplateOf(ms), "a", children.PodID{Role: "prefill"})
 	for _, pod := range []*corev1.Pod{entry, {
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qwen-a", Labels: map[string]string{names.LabelVLLMService: "qwen"}}, Spec: entry.Spec,
+		Namespace: namespace, Name: "qwen-a", Labels: map[string]string{names.LabelVLLMService: "qwen"}, Spec: entry.Spec,
 	}} {
 		pod = gangwaytesting.WrapPod(pod, time.Now()).Starting(time.Now()).Restarted(time.Now()).Obj()
 		setStatus(pod)

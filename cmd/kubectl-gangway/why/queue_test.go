@@ -15,7 +15,7 @@ func TestWhyNamesTheQueueOfTheModel(t *testing.T) {
 	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
 	policy := func(name gatewayv1.ObjectName) *gangwayv1alpha1.BackendLBPolicy {
 		target := gatewayv1.LocalPolicyTargetReference{Group: "workload.serving.volcano.sh", Kind: workloadv1alpha1.ModelServingKind, Name: name}
-		return &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Name: string(name)}, Spec: gangwayv1alpha1.BackendLBPolicySpec{
+		return &gangwayv1alpha1.BackendLBPolicy{Name: string(name), Spec: gangwayv1alpha1.BackendLBPolicySpec{
 			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: target}},
 			Queue:      &gangwayv1alpha1.BackendQueue{RequestsPerServer: 8},
 		}}

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	clocktesting "k8s.io/utils/clock/testing"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -44,7 +43,7 @@ func (s shell) run(args ...string) (stdout, stderr string, code int) {
 	s.Helper()
 	var out, errOut bytes.Buffer
 	o := cli.NewOptions(genericiooptions.IOStreams{Out: &out, ErrOut: &errOut})
-	o.Config.KubeConfig, o.Config.Namespace, o.Config.CacheDir = &s.kubeconfig, &s.namespace, ptr.To(s.TempDir())
+	o.Config.KubeConfig, o.Config.Namespace, o.Config.CacheDir = &s.kubeconfig, &s.namespace, new(s.TempDir())
 	o.Clock = clocktesting.NewFakePassiveClock(time.Now())
 	cmd := why.NewCommand(o)
 	cmd.SilenceErrors, cmd.SilenceUsage = true, true
@@ -71,7 +70,7 @@ func newModel() client.Object {
 func TestWhy(t *testing.T) {
 	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
 	create(t, s.namespace, newModel(), &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Name: "evicted"},
+		Name:           "evicted",
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: s.namespace, Name: "sample-3-prefill-0-0", UID: "earlier"},
 		Reason:         "Evicted", Message: "The node was low on resource: memory.", Type: "Warning", LastTimestamp: metav1.NewTime(time.Now()),
 	})
@@ -125,7 +124,7 @@ ServingGroup sample-0: not available
 func TestWhyOfVLLMService(t *testing.T) {
 	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
 	create(t, s.namespace, &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen"},
+		Name: "qwen",
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image: "vllm/vllm-openai:v1", ModelPath: "/data/qwen", ModelName: "qwen",
 			Storage: aiinfrav1alpha1.Storage{PVCName: "models", MountPath: "/data"},
@@ -145,22 +144,22 @@ func TestWhyOfVLLMServiceThatWaitsForKueue(t *testing.T) {
 	server.InstallCRDs(t, kubetest.Kueue)
 	namespace := server.Namespace(t, nil)
 	v := &aiinfrav1alpha1.VLLMService{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen", Labels: map[string]string{kueue.LabelQueue: "serving"}},
-		Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v1", ModelPath: "Qwen/Qwen3-8B", ModelName: "qwen"},
+		Name: "qwen", Labels: map[string]string{kueue.LabelQueue: "serving"},
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{Image: "vllm/vllm-openai:v1", ModelPath: "Qwen/Qwen3-8B", ModelName: "qwen"},
 	}
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "qwen-abc-defgh", Labels: map[string]string{podmeta.LabelVLLMService: "qwen"}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
+		Name: "qwen-abc-defgh", Labels: map[string]string{podmeta.LabelVLLMService: "qwen"},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
 	}
 	kueue.Submit(&pod.ObjectMeta, &pod.Spec, "serving", "")
 	create(t, namespace, v, pod,
-		&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Name: "engineer"}, Rules: []rbacv1.PolicyRule{{
+		&rbacv1.Role{Name: "engineer", Rules: []rbacv1.PolicyRule{{
 			APIGroups: []string{"", "apps", "aiinfra.example.com", "gateway.networking.k8s.io"}, Resources: []string{"*"}, Verbs: []string{"get", "list"},
 		}}},
 		&rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: "engineer"},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "engineer"},
-			Subjects:   []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "engineer"}},
+			Name:     "engineer",
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "engineer"},
+			Subjects: []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "engineer"}},
 		})
 	workload := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"podSets": []any{map[string]any{
 		"count": int64(1), "template": map[string]any{"spec": map[string]any{"containers": []any{map[string]any{"name": "vllm"}}}},
@@ -196,14 +195,14 @@ func TestWhyOfVLLMServiceThatWaitsForKueue(t *testing.T) {
 func TestMissingPermissionsAreNamed(t *testing.T) {
 	s := shell{t, server.KubeConfig(t, "engineer"), server.Namespace(t, nil)}
 	create(t, s.namespace, newModel(),
-		&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Name: "engineer"}, Rules: []rbacv1.PolicyRule{{
+		&rbacv1.Role{Name: "engineer", Rules: []rbacv1.PolicyRule{{
 			APIGroups: []string{"", "apps", "workload.serving.volcano.sh", "scheduling.volcano.sh", "gateway.networking.k8s.io"},
 			Resources: []string{"modelservings", "pods", "services", "controllerrevisions", "podgroups", "httproutes"}, Verbs: []string{"get", "list"},
 		}}},
 		&rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: "engineer"},
-			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "engineer"},
-			Subjects:   []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "engineer"}},
+			Name:     "engineer",
+			RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "engineer"},
+			Subjects: []rbacv1.Subject{{Kind: "User", APIGroup: rbacv1.GroupName, Name: "engineer"}},
 		})
 	server.AwaitPermission(t, "engineer", s.namespace, "pods")
 	out, errOut, code := s.run("ms/sample")
@@ -221,12 +220,12 @@ func TestWhyNamesTheAutoscalersOfTheModel(t *testing.T) {
 	autoscaler := func(name string) *gangwayv1alpha1.ModelAutoscaler {
 		ref := gangwayv1alpha1.ScaleTargetRef{APIVersion: "gangway.dev/v1alpha1", Kind: "RoleScalingAdapter", Name: name}
 		return &gangwayv1alpha1.ModelAutoscaler{
-			ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gangwayv1alpha1.ModelAutoscalerSpec{ScaleTargetRef: ref, MaxReplicas: 8, TargetRequests: 4},
+			Name: name, Spec: gangwayv1alpha1.ModelAutoscalerSpec{ScaleTargetRef: ref, MaxReplicas: 8, TargetRequests: 4},
 		}
 	}
 	own := autoscaler("prefill")
 	create(t, s.namespace, newModel(), own, autoscaler("unrelated"), &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Name: "prefill"}, Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "sample", Role: "prefill"},
+		Name: "prefill", Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "sample", Role: "prefill"},
 	})
 	own.Status.Requests, own.Status.DesiredReplicas = 11, 3
 	own.Status.Conditions[0].Reason, own.Status.Conditions[0].Message = "Unschedulable", "no room"

@@ -52,7 +52,7 @@ func TestDecide(t *testing.T) {
 		t.Fatal(err)
 	}
 	revisions := []appsv1.ControllerRevision{*stored}
-	pods := []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Labels: stored.Labels}, Spec: using.Spec.Template.Roles[0].WorkerTemplate.Spec}}
+	pods := []corev1.Pod{{Labels: stored.Labels, Spec: using.Spec.Template.Roles[0].WorkerTemplate.Spec}}
 	const deleted, unchanged = "deleted", ""
 
 	for name, tt := range map[string]struct {
@@ -87,9 +87,8 @@ func TestDecide(t *testing.T) {
 		"no longer used, but shared with a tool": {Namespace: Namespace{Models: models{changed}}, owners: "qwen*", edit: addForeignOwner, want: unchanged},
 	} {
 		t.Run(name, func(t *testing.T) {
-			template := metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
-				Name: "gpus", Labels: map[string]string{podmeta.LabelClaimTemplateFor: "qwen"}, OwnerReferences: parseOwners(tt.owners),
-			}}
+			template := metav1.PartialObjectMetadata{
+				Name: "gpus", Labels: map[string]string{podmeta.LabelClaimTemplateFor: "qwen"}, OwnerReferences: parseOwners(tt.owners)}
 			if tt.edit != nil {
 				tt.edit(&template)
 			}

@@ -18,7 +18,7 @@ func newModel(t *testing.T) *workloadv1alpha1.ModelServing {
 			t.Errorf("%d series remain after the model was deleted", n)
 		}
 	})
-	return &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "ms"}}
+	return &workloadv1alpha1.ModelServing{Namespace: "ns", Name: "ms"}
 }
 
 func TestOnlyTheCurrentReasonHasASeries(t *testing.T) {

@@ -12,12 +12,12 @@ import (
 
 func pod() *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"a": "1", "b": ""}},
+		Labels: map[string]string{"a": "1", "b": ""},
 		Spec: corev1.PodSpec{Priority: ptr.To[int32](1), Containers: []corev1.Container{{
 			Command: []string{"vllm"}, Args: []string{"a", "b"},
 			Resources: corev1.ResourceRequirements{Limits: corev1.ResourceList{"cpu": resource.MustParse("1")}},
 		}}},
-		Status: corev1.PodStatus{StartTime: ptr.To(metav1.Unix(1, 0))},
+		Status: corev1.PodStatus{StartTime: new(metav1.Unix(1, 0))},
 	}
 }
 

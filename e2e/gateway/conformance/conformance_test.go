@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -110,7 +109,7 @@ func startCluster(t *testing.T, o cluster.Options) string {
 		t.Fatal(err)
 	}
 	// The namespace is part of config/default, which has Gangway's manager, too.
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "gangway-system"}}
+	namespace := &corev1.Namespace{Name: "gangway-system"}
 	if err := client.IgnoreAlreadyExists(k8s.Create(t.Context(), namespace)); err != nil {
 		t.Fatal(err)
 	}

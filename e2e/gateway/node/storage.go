@@ -59,7 +59,7 @@ func provideStorage(ctx context.Context, k8s kubernetes.Interface, o Options) (*
 		return s, err
 	}
 	_, err := k8s.StorageV1().StorageClasses().Create(ctx, &storagev1.StorageClass{
-		ObjectMeta:           metav1.ObjectMeta{Name: storageClass, Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}},
+		Name: storageClass, Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
 		Provisioner:          provisioner,
 		VolumeBindingMode:    new(storagev1.VolumeBindingWaitForFirstConsumer),
 		AllowVolumeExpansion: new(true),
@@ -117,7 +117,7 @@ func (s *storage) provide(ctx context.Context, claim *corev1.PersistentVolumeCla
 func (s *storage) volumeFor(claim *corev1.PersistentVolumeClaim) *corev1.PersistentVolume {
 	name, modes := volumeName(claim), claim.Spec.AccessModes
 	volume := &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{volumehelpers.AnnDynamicallyProvisioned: provisioner}},
+		Name: name, Annotations: map[string]string{volumehelpers.AnnDynamicallyProvisioned: provisioner},
 		Spec: corev1.PersistentVolumeSpec{
 			StorageClassName:              volumehelpers.GetPersistentVolumeClaimClass(claim),
 			AccessModes:                   modes,

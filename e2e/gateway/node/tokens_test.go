@@ -44,12 +44,11 @@ const year = 365 * 24 * time.Hour
 func podWithToken(life time.Duration) *corev1.Pod {
 	token := &corev1.ServiceAccountTokenProjection{Path: "token", Audience: "vault", ExpirationSeconds: new(int64(life.Seconds()))}
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "pod", UID: "uid"},
+		Name: "pod", UID: "uid",
 		Spec: corev1.PodSpec{
 			Containers: []corev1.Container{{VolumeMounts: []corev1.VolumeMount{{Name: "other", MountPath: "/tmp"}, {Name: "account", MountPath: "/secrets"}}}},
-			Volumes: []corev1.Volume{{Name: "other"}, {Name: "account", VolumeSource: corev1.VolumeSource{
-				Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{{}, {ServiceAccountToken: token}}},
-			}}},
+			Volumes: []corev1.Volume{{Name: "other"}, {Name: "account",
+				Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{{}, {ServiceAccountToken: token}}}}},
 		},
 	}
 }

@@ -46,7 +46,7 @@ func (s *Server) explain(q *query) (rows []row, _ error) {
 	for _, g := range q.gateways {
 		own := *r
 		own.Request = r.Clone(q.Context())
-		e := &explanation{Explanation: adminapi.Explanation{Gateway: g.name}, gateway: g, request: &own, compared: map[*route]bool{}}
+		e := &explanation{Gateway: g.name, gateway: g, request: &own, compared: map[*route]bool{}}
 		e.follow()
 		if e.Status == 0 {
 			s.addBacklogs(q.Context(), g, e.Backends, e.name)

@@ -29,10 +29,10 @@ func TestOnlyAFailingAuditLogIsAProblemOfTheGateway(t *testing.T) {
 }
 
 func TestAnOutdatedProxyPodIsAProblemOfTheGateway(t *testing.T) {
-	g, pod := &gateway{version: "1"}, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "pod-0"}}
+	g, pod := &gateway{version: "1"}, &corev1.Pod{Name: "pod-0"}
 	n := g.node(pod, &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{nodes.Annotation: `{"outdated": true, "healthy": false}`}},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("replica-0")},
+		Annotations: map[string]string{nodes.Annotation: `{"outdated": true, "healthy": false}`},
+		Spec:        coordinationv1.LeaseSpec{HolderIdentity: new("replica-0")},
 	})
 	must(t, gangwaytesting.Equal(adminapi.Failing, n.State))
 	problems := g.summary(&gatewayv1.GatewayStatus{}, []adminapi.Node{n}).Problems

@@ -33,7 +33,7 @@ func (p parents) addRoutes(objects *input.Resources, result *translate.Result) {
 			}
 			// Add the route only once, although several parentRefs can refer to the same Gateway.
 			if len(g.routes) == 0 || g.routes[len(g.routes)-1].object != r.object {
-				g.routes = append(g.routes, ptr.To(*r))
+				g.routes = append(g.routes, new(*r))
 				g.namespaces.Insert(key.Namespace)
 			}
 			own := g.routes[len(g.routes)-1]
@@ -47,7 +47,7 @@ func (p parents) addRoutes(objects *input.Resources, result *translate.Result) {
 func routesOf(objects *input.Resources) []*route {
 	var all []*route
 	add := func(kind string, o client.Object, hostnames []gatewayv1.Hostname) *route {
-		r := &route{Route: adminapi.Route{Kind: kind, Name: client.ObjectKeyFromObject(o).String()}, object: o}
+		r := &route{Kind: kind, Name: client.ObjectKeyFromObject(o).String(), object: o}
 		for _, h := range hostnames {
 			r.Hostnames = append(r.Hostnames, string(h))
 		}

@@ -13,7 +13,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/nodes"
@@ -153,7 +152,7 @@ func TestEachAddressHasARateLimit(t *testing.T) {
 func TestStatesOfDataPlanes(t *testing.T) {
 	lease := func(holder, report string) *coordinationv1.Lease {
 		return &coordinationv1.Lease{
-			ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{nodes.Annotation: report}}, Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder},
+			Annotations: map[string]string{nodes.Annotation: report}, Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder},
 		}
 	}
 	g, pod := (*newServer(t, Options{}, objectsFile).gateways.Load())()[0], &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodPending}}

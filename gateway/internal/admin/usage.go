@@ -66,7 +66,7 @@ func (s *Server) usage(q *query) (any, error) {
 	if err != nil {
 		return nil, fail(http.StatusBadRequest, "%s", err)
 	}
-	usage := adminapi.Usage{Report: spending.Report{Rows: []spending.Row{}}, Unpriced: unpricedModels(g.snapshot)}
+	usage := adminapi.Usage{Rows: []spending.Row{}, Unpriced: unpricedModels(g.snapshot)}
 	if g.envoy {
 		usage.Problems = []string{"its proxy Pods run Envoy, which does not track usage"}
 		return usage, nil

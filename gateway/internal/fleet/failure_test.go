@@ -53,8 +53,8 @@ func TestAVerdictNamesTheSuspectPod(t *testing.T) {
 			for _, plane := range []string{"a", "b"} {
 				report := threeContradictions("second", plane)
 				report[service].Evidence.Servers = []revisionerrors.Server{
-					{ServerID: revisionerrors.ServerID{Address: address}, Counts: revisionerrors.Counts{Requests: 3, Contradictions: 3}},
-					{ServerID: revisionerrors.ServerID{Address: "10.0.0.1:8000"}, Counts: revisionerrors.Counts{Requests: 2}},
+					{Address: address, Requests: 3, Contradictions: 3},
+					{Address: "10.0.0.1:8000", Requests: 2},
 				}
 				b.report("llm", plane, report)
 			}

@@ -54,7 +54,7 @@ type bed struct {
 
 func run(t *testing.T, test func(*bed)) {
 	synctest.Test(t, func(t *testing.T) {
-		b := &bed{T: t, cache: new(kubetest.Cache).Put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
+		b := &bed{T: t, cache: new(kubetest.Cache).Put(&corev1.Pod{Namespace: "system", Name: "replica"})}
 		b.View = New(b.cache, b.cache, "system", func(string) {})
 		b.queue.RequestsPerServer = 8
 		b.pods = []*corev1.Pod{server("qwen-0", "10.0.0.1"), server("qwen-1", "10.0.0.2")}
@@ -69,8 +69,8 @@ func run(t *testing.T, test func(*bed)) {
 
 func readyPod(name string, labels map[string]string) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, UID: types.UID(name + "-uid"), Labels: labels},
-		Status:     corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
+		Namespace: "ai", Name: name, UID: types.UID(name + "-uid"), Labels: labels,
+		Status: corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
 	}
 }
 
@@ -106,14 +106,14 @@ func (b *bed) publish() {
 		result.Snapshots[key], result.Gateways[key] = &ir.Snapshot{Backends: backends}, &gatewayv1.GatewayStatus{}
 	}
 	owner := metav1.OwnerReference{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: "qwen", Controller: new(true)}
-	owned := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}}
+	owned := &corev1.Service{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}
 	b.Publish(&input.Resources{Services: []*corev1.Service{owned}, ModelServings: b.servings, Pods: b.pods, AutoscaledModels: b.autoscaled}, result)
 }
 
 // start adds a data plane without requests.
 func (b *bed) start(gateway, name string) {
 	pod := readyPod(name, map[string]string{names.LabelGateway: gateway, names.LabelManagedBy: names.ManagedByGangway})
-	b.cache.Put(pod, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, UID: pod.UID}})
+	b.cache.Put(pod, &coordinationv1.Lease{Namespace: "ai", Name: name, UID: pod.UID})
 	b.report(gateway, name, nil)
 }
 
@@ -266,7 +266,7 @@ func TestMissingReportsAreNamed(t *testing.T) {
 			b.change("b", func(pod *corev1.Pod) { pod.Status.Conditions = nil })
 		}, "ai/b is not ready", 1},
 		"replica cut off": {func(b *bed) {
-			replica := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "cut-off"}}
+			replica := &corev1.Pod{Namespace: "system", Name: "cut-off"}
 			replica.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse}}
 			b.cache.Put(replica)
 			b.write("b", replica.Name, busy)

@@ -19,7 +19,7 @@ func TestASurveyIsReportedOnceAndOnlyOnRequest(t *testing.T) {
 		answer := func(plane string, asked time.Time, all states) {
 			b.report("llm", plane, demand.Report{service: {Survey: &demand.Survey{Asked: asked, Servers: all}}})
 		}
-		ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen"}}
+		ms := &workloadv1alpha1.ModelServing{Namespace: "ai", Name: "qwen"}
 		ms.Status.Conditions = []metav1.Condition{{Type: podreport.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(asked)}}
 		b.servings, b.queue = append(b.servings, ms), balancing.Queue{}
 		b.publish()

@@ -57,7 +57,7 @@ func TestAHungWorkerCountsForItsEntry(t *testing.T) {
 func TestASurveyAddsUpThePortsOfAReplica(t *testing.T) {
 	type states = map[string]demand.ServerState
 	run(t, func(b *bed) {
-		asked, ms := time.Now(), &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen"}}
+		asked, ms := time.Now(), &workloadv1alpha1.ModelServing{Namespace: "ai", Name: "qwen"}
 		ms.Status.Conditions = []metav1.Condition{{Type: podreport.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(asked)}}
 		b.servings = append(b.servings, ms)
 		b.addWorkers()

@@ -103,7 +103,7 @@ spec: {parentRefs: [{name: llm}], rules: [{filters: [{type: RequestRedirect, req
 // apply creates or changes objects. NAMESPACE stands for that of the bed.
 func (b *bed) apply(manifests string) {
 	b.Helper()
-	for _, manifest := range strings.Split(strings.ReplaceAll(manifests, "NAMESPACE", b.namespace), "---\n") {
+	for manifest := range strings.SplitSeq(strings.ReplaceAll(manifests, "NAMESPACE", b.namespace), "---\n") {
 		o := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(manifest), &o.Object); err != nil {
 			b.Fatal(err)
@@ -202,7 +202,7 @@ func (b *bed) gateway() types.NamespacedName {
 // awaitStatus waits until the condition ResolvedRefs of the policy has a reason, and texts in its message.
 func (r *replica) awaitStatus(reason string, texts ...string) {
 	r.Helper()
-	name := translate.PolicyName{Kind: "TokenPolicy", NamespacedName: types.NamespacedName{Namespace: r.namespace, Name: "clients"}}
+	name := translate.PolicyName{Kind: "TokenPolicy", Namespace: r.namespace, Name: "clients"}
 	gangwaytesting.Eventually(r, "the status of the policy", func(context.Context) error {
 		ancestors := r.result.Load().Policies[name]
 		if len(ancestors) == 0 {

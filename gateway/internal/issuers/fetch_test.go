@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/egress"
-	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/testing/oidctest"
 )
 
@@ -76,8 +75,8 @@ func TestFetch(t *testing.T) {
 				tc.address = "10.1.0.1"
 			}
 			w := &DesiredIssuer{
-				Issuer: policies.Issuer{URL: issuer, KeysURL: tc.keysURL, Authorities: others + ServeTLS(t, "login.example.com", tc.address, tc.server)},
-				Guard:  egress.Guard{Private: egress.ParseRanges("10.1.0.0/16,127.0.0.0/8"), Cluster: egress.ParseRanges("192.88.99.0/24")},
+				URL: issuer, KeysURL: tc.keysURL, Authorities: others + ServeTLS(t, "login.example.com", tc.address, tc.server),
+				Guard: egress.Guard{Private: egress.ParseRanges("10.1.0.0/16,127.0.0.0/8"), Cluster: egress.ParseRanges("192.88.99.0/24")},
 			}
 			if tc.untrusted {
 				w.Authorities = others
@@ -92,8 +91,8 @@ func TestFetch(t *testing.T) {
 	t.Run("a jwksURL keeps its TLS if the issuer has none", func(t *testing.T) {
 		authority := ServeTLS(t, "login.example.com", "10.1.0.1", redirect("http://keys.example.com/keys"))
 		_, err := f.fetch(t.Context(), &DesiredIssuer{
-			Issuer: policies.Issuer{URL: "http://login.example.com", KeysURL: issuer + "keys", Authorities: authority},
-			Guard:  egress.Guard{Private: egress.ParseRanges("10.1.0.0/16")},
+			URL: "http://login.example.com", KeysURL: issuer + "keys", Authorities: authority,
+			Guard: egress.Guard{Private: egress.ParseRanges("10.1.0.0/16")},
 		})
 		if !strings.Contains(fmt.Sprint(err), "a URL without HTTPS") {
 			t.Errorf("got %v", err)
@@ -103,7 +102,7 @@ func TestFetch(t *testing.T) {
 	t.Run("the end of the time", func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 0)
 		defer cancel()
-		if _, err := f.fetch(ctx, &DesiredIssuer{Issuer: policies.Issuer{URL: issuer}}); err == nil || !strings.Contains(err.Error(), "did not respond in time") {
+		if _, err := f.fetch(ctx, &DesiredIssuer{URL: issuer}); err == nil || !strings.Contains(err.Error(), "did not respond in time") {
 			t.Errorf("got %v", err)
 		}
 	})

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/httpproxy"
 	"github.com/gangway-serving/gangway/internal/pki"
@@ -117,7 +115,7 @@ func (c *company) awaitAnswer(d *dataPlane, prompt string, texts ...string) {
 
 func (c *company) awaitPolicy(r *replica, kind, name string, texts ...string) {
 	c.Helper()
-	policy := translate.PolicyName{Kind: kind, NamespacedName: types.NamespacedName{Namespace: c.namespace, Name: name}}
+	policy := translate.PolicyName{Kind: kind, Namespace: c.namespace, Name: name}
 	c.awaitTexts("the status of the "+kind, func(context.Context) (string, error) { return fmt.Sprint(r.result.Load().Policies[policy]), nil }, texts)
 }
 

@@ -12,7 +12,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -40,7 +39,7 @@ func TestTokensOfServiceAccounts(t *testing.T) {
 	}
 	tokenOf := func(name string, audiences ...string) string {
 		b.apply("{apiVersion: v1, kind: ServiceAccount, metadata: {name: " + name + "}}")
-		account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name}}
+		account := &corev1.ServiceAccount{Namespace: b.namespace, Name: name}
 		request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{Audiences: audiences}}
 		if err := server.Client.SubResource("token").Create(t.Context(), account, request); err != nil {
 			t.Fatal(err)

@@ -62,7 +62,7 @@ func SetupWithManager(mgr ctrl.Manager, namespace string) (*Syncer, error) {
 		return nil, fmt.Errorf("find the URL of the API server: %w", err)
 	}
 	k := &Syncer{
-		records: records{namespace: namespace, reader: mgr.GetAPIReader(), writer: mgr.GetClient()},
+		namespace: namespace, reader: mgr.GetAPIReader(), writer: mgr.GetClient(),
 		fetcher: &fetcher{apiServer: apiServer, apiClient: mgr.GetHTTPClient(), endpoints: mgr.GetCache()},
 		changed: make(chan struct{}, 1), latest: map[string]refreshResult{},
 	}

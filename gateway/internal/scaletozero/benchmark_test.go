@@ -72,8 +72,8 @@ func (c *fullCluster) add(b *testing.B, gpus int, use string, conditions ...meta
 	}
 	c.models = append(c.models, ms)
 	c.pass = append(c.pass, SwappableModel{
-		Settings: demand.Settings{Model: modelinfo.Of(&ms).ID.Key(), Idle: time.Hour, Yield: time.Minute, Hold: 5 * time.Minute},
-		Pool:     "team", Conditions: conditions, Reports: []ProxyReport{{State: demand.Active, Use: use, Replica: "leader", Configured: true}},
+		Model: modelinfo.Of(&ms).ID.Key(), Idle: time.Hour, Yield: time.Minute, Hold: 5 * time.Minute,
+		Pool: "team", Conditions: conditions, Reports: []ProxyReport{{State: demand.Active, Use: use, Replica: "leader", Configured: true}},
 	})
 	return &c.models[len(c.models)-1]
 }
@@ -109,7 +109,7 @@ func newFullCluster(b *testing.B, running int, use demand.Use, now time.Time) *f
 
 func (c *fullCluster) addQuota() {
 	hard := corev1.ResourceList{"requests.nvidia.com/gpu": *resource.NewQuantity(int64(len(c.pods)), resource.DecimalSI)}
-	c.quotas = []corev1.ResourceQuota{{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "gpus"}, Spec: corev1.ResourceQuotaSpec{Hard: hard}}}
+	c.quotas = []corev1.ResourceQuota{{Namespace: "team", Name: "gpus", Spec: corev1.ResourceQuotaSpec{Hard: hard}}}
 }
 
 // measure returns the duration and the allocated bytes of one decision.

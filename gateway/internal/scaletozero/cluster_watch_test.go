@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/gateway/internal/swapping"
@@ -29,8 +28,8 @@ func TestTheClusterWatchReportsOnlyRelevantChanges(t *testing.T) {
 	c, ctx, namespace := server.Client, t.Context(), server.Namespace(t, nil)
 	createPod := func(name string, labels map[string]string) *corev1.Pod {
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: labels},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "example.com/main"}}},
+			Namespace: namespace, Name: name, Labels: labels,
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "example.com/main"}}},
 		}
 		check(c.Create(ctx, pod))
 		return pod
@@ -60,7 +59,7 @@ func TestTheClusterWatchReportsOnlyRelevantChanges(t *testing.T) {
 		return gangwaytesting.Equal(false, w.hasChanged())
 	})
 	expectChange("a finished Pod", func() { setPhase(job, corev1.PodSucceeded) })
-	expectChange("a new node", func() { check(c.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "gpu"}})) })
+	expectChange("a new node", func() { check(c.Create(ctx, &corev1.Node{Name: "gpu"})) })
 	expectChange("an update to a model's Pod", func() { setPhase(model, corev1.PodRunning) })
 	expectChange("a deleted Pod", func() { check(c.Delete(ctx, other, client.GracePeriodSeconds(0))) })
 }

@@ -17,7 +17,7 @@ func TestAModelIsSpareOnlyIfAllDataPlanesSaySo(t *testing.T) {
 			{Name: "a", State: demand.Active, Use: demand.Spare.Since(time.Now()), Replica: "leader", Configured: true},
 			{Name: "b", State: demand.Active, Use: string(other), Replica: "leader", Configured: true},
 		}
-		s := SwappableModel{Settings: demand.Settings{Idle: time.Hour}, Reports: reports}
+		s := SwappableModel{Idle: time.Hour, Reports: reports}
 		if c := s.idleCondition(swapping.Decision{}, time.Now()); c.Status != metav1.ConditionFalse || want != (c.Reason == swapstate.ReasonSpare) {
 			t.Errorf("beside a data plane that says %q: %+v", other, c)
 		}

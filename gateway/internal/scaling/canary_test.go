@@ -113,7 +113,7 @@ func (b *bed) addVLLMService(replicas, ready, open int) (deployment string) {
 	b.patch(vllmService, fmt.Sprintf("status: {readyReplicas: %d}", ready))
 	deployment = "{apiVersion: apps/v1, kind: Deployment, name: " + names.Deployment("qwen") + "}"
 	b.create(deployment, "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}")
-	b.loads[modelinfo.NewID("VLLMService", b.namespace, "qwen").Key()] = demand.Total{Load: demand.Load{Requests: [demand.Roles]demand.Requests{{Open: open}}}}
+	b.loads[modelinfo.NewID("VLLMService", b.namespace, "qwen").Key()] = demand.Total{Requests: [demand.Roles]demand.Requests{{Open: open}}}
 	return deployment
 }
 

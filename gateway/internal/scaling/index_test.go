@@ -44,7 +44,7 @@ var apiVersions = map[string]string{
 
 func newAutoscaler(namespace, name, kind, target string) *gangwayv1alpha1.ModelAutoscaler {
 	return &gangwayv1alpha1.ModelAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{
 			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: apiVersions[kind], Kind: kind, Name: target}, MaxReplicas: 8, TargetRequests: 10,
 		},
@@ -53,7 +53,7 @@ func newAutoscaler(namespace, name, kind, target string) *gangwayv1alpha1.ModelA
 
 func newHPA(namespace, name, kind, target string) *autoscalingv2.HorizontalPodAutoscaler {
 	return &autoscalingv2.HorizontalPodAutoscaler{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: autoscalingv2.HorizontalPodAutoscalerSpec{
 			ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{APIVersion: apiVersions[kind], Kind: kind, Name: target}, MaxReplicas: 8,
 		},
@@ -62,8 +62,8 @@ func newHPA(namespace, name, kind, target string) *autoscalingv2.HorizontalPodAu
 
 func newAdapter(namespace, name, model, role string) *gangwayv1alpha1.RoleScalingAdapter {
 	return &gangwayv1alpha1.RoleScalingAdapter{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: model, Role: role, Replicas: new(int32(1))},
+		Namespace: namespace, Name: name,
+		Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: model, Role: role, Replicas: new(int32(1))},
 	}
 }
 

@@ -56,7 +56,7 @@ func (b *bed) setDecode(division string, earlier, update int) {
 }
 
 func (b *bed) loadByName(first, second int) {
-	total := demand.Total{Load: demand.Load{ByName: map[string]int{"first": first, "second": second}}}
+	total := demand.Total{ByName: map[string]int{"first": first, "second": second}}
 	total.Requests[demand.Main].Open = first + second
 	b.loads[modelinfo.NewID("ModelServing", b.namespace, "qwen").Key()] = total
 }

@@ -11,7 +11,6 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -144,7 +143,7 @@ func (b *bed) expect(name string, seconds int, replicas int64, state string) {
 	b.Helper()
 	for range seconds / 10 {
 		b.time.Step(10 * time.Second)
-		_, err := b.Reconcile(b.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Namespace: b.namespace, Name: name}})
+		_, err := b.Reconcile(b.Context(), ctrl.Request{Namespace: b.namespace, Name: name})
 		b.must(err)
 	}
 	a := b.get(name)
@@ -231,7 +230,7 @@ func TestEventsExplainRequestsThatWereTurnedAwayAndTheEndOfABurst(t *testing.T) 
 	b := newBed(t)
 	b.autoscale("a", modelServing)
 	requests := [demand.Roles]demand.Requests{{Open: 10, TurnedAway: 20}, {TurnedAway: 10}}
-	b.loads[modelinfo.NewID("ModelServing", b.namespace, "qwen").Key()] = demand.Total{Load: demand.Load{Requests: requests}}
+	b.loads[modelinfo.NewID("ModelServing", b.namespace, "qwen").Key()] = demand.Total{Requests: requests}
 	b.expect("a", 20, 4, "ReplicasLoading")
 	b.load(5, 0, "")
 	b.expect("a", 20, 1, "Scaled")
@@ -286,7 +285,7 @@ func TestVLLMServiceAndItsNamespace(t *testing.T) {
 	const spec = "spec: {image: vllm, modelPath: /m, modelName: m, resources: {}, storage: {pvcName: m, mountPath: /m}}"
 	other.create(vllmService, spec)
 	b.autoscale("a", vllmService)
-	b.loads[modelinfo.NewID("VLLMService", b.namespace, "qwen").Key()] = demand.Total{Load: demand.Load{Requests: [demand.Roles]demand.Requests{{Open: 21}}}}
+	b.loads[modelinfo.NewID("VLLMService", b.namespace, "qwen").Key()] = demand.Total{Requests: [demand.Roles]demand.Requests{{Open: 21}}}
 	b.expect("a", 10, 0, `TargetNotFound: VLLMService "qwen" does not exist in this namespace`)
 	b.create(vllmService, spec)
 	b.patch(vllmService, condition("DeploymentReady", "False", "ReplicaFailure"))
@@ -299,8 +298,8 @@ func TestAddsNothingWhileAPodHasNoNode(t *testing.T) {
 	b := newBed(t)
 	b.patch(modelServing, "spec: {replicas: 3}")
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "p", Labels: map[string]string{names.LabelModelServing: "qwen", names.LabelRole: "decode"}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}},
+		Namespace: b.namespace, Name: "p", Labels: map[string]string{names.LabelModelServing: "qwen", names.LabelRole: "decode"},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}},
 	}
 	b.must(server.Client.Create(t.Context(), pod))
 	b.time.SetTime(pod.CreationTimestamp.Time)

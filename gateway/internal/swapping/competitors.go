@@ -149,7 +149,7 @@ func (p *pass) withCompetitorsAsVictims(m *modelState, competitors []competitor,
 // withoutNeedless returns the victims without those whose GPUs the waiting model does not need. It tries to spare the
 // least preferred victims first.
 func (p *pass) withoutNeedless(m *modelState, competitors []competitor, victims []candidate) []candidate {
-	for i := len(victims) - 1; i >= 0; i-- {
+	for i := range slices.Backward(victims) {
 		if fewer := slices.Delete(slices.Clone(victims), i, i+1); p.willFit(m, competitors, modelStatesOf(fewer)) {
 			victims = fewer
 		}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/testing/nvidia"
@@ -80,7 +79,7 @@ func TestAClaimThatOutlivesItsPodDoesNotCostAnotherModelItsGPU(t *testing.T) {
 	j, first, second := runOneOfTwo(t, 2, func(w *world) {
 		w.useDRA(func(o *nvidia.Objects) {
 			if len(o.Claims) == 1 {
-				o.Claims = append(o.Claims, *nvidia.Allocated("a", "old", "0", []string{"gpu-1"}, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "gone"}}))
+				o.Claims = append(o.Claims, *nvidia.Allocated("a", "old", "0", []string{"gpu-1"}, &corev1.Pod{Name: "gone"}))
 			}
 		})
 	})

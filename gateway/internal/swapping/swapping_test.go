@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/gateway/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 )
@@ -268,8 +267,8 @@ func TestAModelLoadsOnceAnotherHasGivenWayForIt(t *testing.T) {
 }
 
 func TestTheModelThatAnswersInItsPlaceKeepsItsGPUs(t *testing.T) {
-	alias := Names{Offer: sharedalias.Offer{Aliases: []string{"chat"}, HasWeight: true}}
-	small, fallsBack := Names{Offer: sharedalias.Offer{Models: []string{"small"}}}, Names{Fallback: "small"}
+	alias := Names{Aliases: []string{"chat"}, HasWeight: true}
+	small, fallsBack := Names{Models: []string{"small"}}, Names{Fallback: "small"}
 	for name, test := range map[string]struct {
 		holder, waiter    Names
 		hold              time.Duration

@@ -274,7 +274,7 @@ spec:
       entryTemplate: {spec: {containers: [{name: vllm, image: vllm/vllm-openai, args: [Org/a], resources: {limits: {nvidia.com/gpu: 4}}}]}}`), ms); err != nil {
 		t.Fatal(err)
 	}
-	classes := []schedulingv1.PriorityClass{{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 9}, {Value: 5, GlobalDefault: true}}
+	classes := []schedulingv1.PriorityClass{{Name: "high", Value: 9}, {Value: 5, GlobalDefault: true}}
 	w := OfModelServing(ms, nil, classes)
 	if got, want := capacity.Need(w.FirstReplica), "4 Pods with 4 nvidia.com/gpu each"; got != want || w.Priority != 5 || w.Replicas != 3 {
 		t.Errorf("got %d times %s with priority %d, want 3 times %s with 5", w.Replicas, got, w.Priority, want)

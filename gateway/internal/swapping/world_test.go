@@ -91,10 +91,9 @@ func newWorld(seed uint64, nodes ...int) *world {
 
 // add creates a model that sleeps.
 func (w *world) add(name string, size, gpus int) *simulated {
-	m := &simulated{size: size, gpus: gpus, lastUse: w.now, Model: Model{
-		ID: modelinfo.ID{Namespace: "a", Kind: modelinfo.ModelServing, Name: name}, Pool: "a", YieldAfter: yieldTime, BufferTimeout: 5 * time.Minute,
-		IsAtZero: true, Workload: Workload{Replicas: 1, HasScaledToZero: true},
-	}}
+	m := &simulated{size: size, gpus: gpus, lastUse: w.now,
+		Namespace: "a", Kind: modelinfo.ModelServing, Name: name, Pool: "a", YieldAfter: yieldTime, BufferTimeout: 5 * time.Minute,
+		IsAtZero: true, Replicas: 1, HasScaledToZero: true}
 	for range size {
 		m.FirstReplica = append(m.FirstReplica, new(m.pod("")))
 	}
@@ -105,8 +104,8 @@ func (w *world) add(name string, size, gpus int) *simulated {
 func (m *simulated) pod(group string) corev1.Pod {
 	limits := corev1.ResourceList{gpu: *resource.NewQuantity(int64(m.gpus), resource.DecimalSI)}
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Labels: map[string]string{names.LabelModelServing: m.Name, names.LabelGroup: group}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: limits}}}},
+		Namespace: m.Namespace, Labels: map[string]string{names.LabelModelServing: m.Name, names.LabelGroup: group},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: limits}}}},
 	}
 }
 
@@ -289,7 +288,7 @@ func (w *world) cluster() *Cluster {
 	var nodes []corev1.Node
 	for i, gpus := range w.nodes {
 		offered := corev1.ResourceList{gpu: *resource.NewQuantity(int64(gpus), resource.DecimalSI), corev1.ResourcePods: resource.MustParse("110")}
-		nodes = append(nodes, corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint(i)}, Status: corev1.NodeStatus{Allocatable: offered}})
+		nodes = append(nodes, corev1.Node{Name: fmt.Sprint(i), Status: corev1.NodeStatus{Allocatable: offered}})
 	}
 	var pods []corev1.Pod
 	for _, r := range w.replicas {

@@ -71,7 +71,7 @@ func AtOnce(h handler.EventHandler) handler.EventHandler {
 type urgentQueue struct{ requests }
 
 func (q urgentQueue) Add(r reconcile.Request) {
-	q.requests.(priorityqueue.PriorityQueue[reconcile.Request]).AddWithOpts(priorityqueue.AddOpts{Priority: ptr.To(urgent)}, r)
+	q.requests.(priorityqueue.PriorityQueue[reconcile.Request]).AddWithOpts(priorityqueue.AddOpts{Priority: new(urgent)}, r)
 }
 
 // queue wraps a priority queue, and adds the settle delay and metrics to the methods that controllers and handlers

@@ -40,7 +40,7 @@ func passes(t *testing.T, failures int, triggers ...handler.EventHandler) (waits
 		defer cancel()
 		if err := errors.Join(c.Watch(source.Func(func(ctx context.Context, q requests) error {
 			for _, h := range triggers {
-				h.Create(ctx, event.CreateEvent{Object: &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "llm"}}}, q)
+				h.Create(ctx, event.CreateEvent{Object: &metav1.PartialObjectMetadata{Name: "llm"}}, q)
 			}
 			if got := testutil.ToFloat64(metricsOf(s).depth); got != 1 {
 				t.Errorf("the depth is %v, want 1", got)

@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1beta1 "k8s.io/api/scheduling/v1beta1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -211,7 +210,7 @@ func (c *gangs) addWrite(layout *gang.Layout, group, name string, s *slot) {
 
 func (c *gangs) desired(group, name string, s *slot) *podGroup {
 	pg := &podGroup{
-		TypeMeta:   metav1.TypeMeta{APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup"},
+		APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup",
 		ObjectMeta: gang.Metadata(c.ms, c.revision, group, name),
 		Spec:       schedulingv1beta1.PodGroupSpec{PriorityClassName: s.class},
 	}

@@ -240,7 +240,7 @@ func (c *cluster) edit(change func(*workloadv1alpha1.ModelServingSpec)) {
 }
 
 func (c *cluster) pod(name string) *corev1.Pod {
-	return c.objects[c.index(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}})].(*corev1.Pod)
+	return c.objects[c.index(&corev1.Pod{Name: name})].(*corev1.Pod)
 }
 
 // describe returns a line "name=minCount: members" for each PodGroup, and one for the Pods in none. A Pod without a node

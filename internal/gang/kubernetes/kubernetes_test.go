@@ -280,14 +280,14 @@ func (c *cluster) disturb(step int) {
 			role.EntryTemplate.Spec.Containers[0].Image = fmt.Sprint("new:", step)
 		})
 	case 5:
-		edit(func(_ *spec, role *workloadv1alpha1.Role) { role.Replicas = ptr.To(1 + c.rand.Int32N(3)) })
+		edit(func(_ *spec, role *workloadv1alpha1.Role) { role.Replicas = new(1 + c.rand.Int32N(3)) })
 	case 6:
 		edit(func(s *spec, _ *workloadv1alpha1.Role) {
 			minimum := &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{"a": c.rand.Int32N(3), "b": c.rand.Int32N(3)}}
 			s.Template.GangPolicy = []*workloadv1alpha1.GangPolicy{minimum, minimum, {}, nil}[c.rand.IntN(4)]
 		})
 	case 7:
-		edit(func(s *spec, _ *workloadv1alpha1.Role) { s.Replicas = ptr.To(1 + c.rand.Int32N(3)) })
+		edit(func(s *spec, _ *workloadv1alpha1.Role) { s.Replicas = new(1 + c.rand.Int32N(3)) })
 	case 8:
 		edit(func(_ *spec, role *workloadv1alpha1.Role) { setClass(role, []string{"", "high"}[c.rand.IntN(2)]) })
 	case 9:

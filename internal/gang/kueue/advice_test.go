@@ -10,7 +10,7 @@ import (
 )
 
 func TestOnlyATimeoutsReasonChoosesItsAdvice(t *testing.T) {
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}}
+	pod := &corev1.Pod{DeletionTimestamp: &metav1.Time{}}
 	for reason, want := range map[string]string{"WorkloadEvictedDueToPodsReadyTimeout": TimeoutAdvice, "WorkloadEvictedDueToPreempted": ""} {
 		pod.Status.Conditions = []corev1.PodCondition{{Type: kueuepod.ConditionStopped, Status: corev1.ConditionTrue, Reason: reason, Message: "reworded"}}
 		if got := EvictionAdvice(pod); got != want {

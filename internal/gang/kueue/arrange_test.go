@@ -15,7 +15,7 @@ import (
 
 // These tests arrange the ServingGroup m-0. Its only role is "a", whose replicas have one Pod each.
 
-var model = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Name: "m", UID: "uid", Labels: map[string]string{LabelQueue: "team"}}}
+var model = &workloadv1alpha1.ModelServing{Name: "m", UID: "uid", Labels: map[string]string{LabelQueue: "team"}}
 
 func newPods() []*corev1.Pod { return []*corev1.Pod{{}} }
 
@@ -65,7 +65,7 @@ func (r testReplica) terminating(workload string, total int) testReplica {
 
 // adopted returns a Workload for count replicas, with the conditions that are true.
 func adopted(name string, count int, conditions ...string) *Workload {
-	w := &Workload{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: WorkloadSpec{PodSets: []PodSet{{shapeIn("team").podSet(true), count}}}}
+	w := &Workload{Name: name, Spec: WorkloadSpec{PodSets: []PodSet{{shapeIn("team").podSet(true), count}}}}
 	for _, c := range conditions {
 		w.Status.Conditions = append(w.Status.Conditions, metav1.Condition{Type: c, Status: metav1.ConditionTrue})
 	}

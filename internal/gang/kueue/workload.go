@@ -16,7 +16,7 @@ var GroupVersion = schema.GroupVersion{Group: "kueue.x-k8s.io", Version: "v1beta
 // because a new Workload has no label to select it by. Leaving out the Pod templates keeps that cache small.
 type Workload struct {
 	metav1.TypeMeta   `json:",inline"`
-	metav1.ObjectMeta `json:"metadata,omitempty"`
+	metav1.ObjectMeta `json:"metadata"`
 
 	Spec   WorkloadSpec   `json:"spec"`
 	Status WorkloadStatus `json:"status"`
@@ -39,7 +39,7 @@ type PodSet struct {
 // WorkloadList is a list of Workloads.
 type WorkloadList struct {
 	metav1.TypeMeta `json:",inline"`
-	metav1.ListMeta `json:"metadata,omitempty"`
+	metav1.ListMeta `json:"metadata"`
 
 	Items []Workload `json:"items"`
 }

@@ -24,7 +24,7 @@ func Enabled(ms *workloadv1alpha1.ModelServing, support Support) bool {
 func Desired(ms *workloadv1alpha1.ModelServing, t gang.Template, group int, support Support) *schedulingv1beta1.PodGroup {
 	name := podmeta.Group(ms.Name, group)
 	pg := &schedulingv1beta1.PodGroup{
-		TypeMeta:   metav1.TypeMeta{APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup"},
+		APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup",
 		ObjectMeta: gang.Metadata(ms, t.Revision, name, name),
 		Spec: schedulingv1beta1.PodGroupSpec{
 			Queue:             cmp.Or(ms.Annotations[podmeta.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue),
@@ -96,8 +96,8 @@ func MinReplicas(pg *schedulingv1beta1.PodGroup, role string, size int) int32 {
 func subGroup(ms *workloadv1alpha1.ModelServing, role string, size, required int32, policy *workloadv1alpha1.NetworkTopologySpec) schedulingv1beta1.SubGroupPolicySpec {
 	return schedulingv1beta1.SubGroupPolicySpec{
 		Name:         role,
-		SubGroupSize: ptr.To(size),
-		MinSubGroups: ptr.To(required),
+		SubGroupSize: new(size),
+		MinSubGroups: new(required),
 		LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{
 			podmeta.LabelModelServing: ms.Name,
 			podmeta.LabelRole:         role,
@@ -121,7 +121,7 @@ func topology(p *workloadv1alpha1.NetworkTopologySpec) *schedulingv1beta1.Networ
 		out.Mode = schedulingv1beta1.HardNetworkTopologyMode
 	}
 	if p.HighestTierAllowed != nil {
-		out.HighestTierAllowed = ptr.To(*p.HighestTierAllowed)
+		out.HighestTierAllowed = new(*p.HighestTierAllowed)
 	}
 	return out
 }

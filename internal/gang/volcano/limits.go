@@ -2,7 +2,6 @@ package volcano
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
@@ -36,10 +35,10 @@ func QueuedGang(pg *PodGroup) capacity.Gang {
 	state := API.State(pg)
 	owner := ptr.Deref(metav1.GetControllerOfNoCopy(pg), metav1.OwnerReference{})
 	g := capacity.Gang{
-		NamespacedName: types.NamespacedName{Namespace: pg.Namespace, Name: pg.Name},
-		Queue:          state.Queue,
-		IsAdmitted:     state.Phase != string(schedulingv1beta1.PodGroupPending),
-		FollowsPods:    owner.Kind == workloadv1alpha1.ModelServingKind || owner.Kind == "ReplicaSet",
+		Namespace: pg.Namespace, Name: pg.Name,
+		Queue:       state.Queue,
+		IsAdmitted:  state.Phase != string(schedulingv1beta1.PodGroupPending),
+		FollowsPods: owner.Kind == workloadv1alpha1.ModelServingKind || owner.Kind == "ReplicaSet",
 	}
 	if pg.Status.Phase == schedulingv1beta1.PodGroupInqueue {
 		g.Reserved = ptr.Deref(pg.Spec.MinResources, nil)

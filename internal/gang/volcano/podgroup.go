@@ -22,7 +22,7 @@ func (s *Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) 
 	case s.Support.NoNetworkTopology:
 		desired.Spec.NetworkTopology = nil
 	case topology != nil && !s.Support.SubGroups:
-		topology.HighestTierName, topology.HighestTierAllowed = "", ptr.To(ptr.Deref(topology.HighestTierAllowed, 1))
+		topology.HighestTierName, topology.HighestTierAllowed = "", new(ptr.Deref(topology.HighestTierAllowed, 1))
 	}
 	return &podGroups{ms, desired}
 }
@@ -50,7 +50,7 @@ func (p *podGroups) Arrange(g gang.Group) gang.Layout {
 func (p *podGroups) update(pg *PodGroup) (updated *PodGroup, changed bool) {
 	desired := p.desired
 	if desired.Spec.PriorityClassName != "" && isKeptOut(pg) {
-		desired = ptr.To(*desired)
+		desired = new(*desired)
 		desired.Spec.MinResources = nil
 	}
 	return Reconcile(pg, desired)

@@ -58,7 +58,7 @@ func SameReservation(a, b *PodGroup) bool {
 // KeepWaiting returns a trimmed copy of a PodGroup, for the cache of all PodGroups in the cluster. A waiting gang keeps
 // the fields that describe its reservation. Any other gang keeps only its namespace, name and resourceVersion.
 func KeepWaiting(pg *PodGroup) *PodGroup {
-	kept := &PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: pg.Namespace, Name: pg.Name, ResourceVersion: pg.ResourceVersion}}
+	kept := &PodGroup{Namespace: pg.Namespace, Name: pg.Name, ResourceVersion: pg.ResourceVersion}
 	if ReservationOf(pg) != nil || AwaitsAdmission(pg) {
 		kept.OwnerReferences, kept.Status = pg.OwnerReferences, pg.Status
 		kept.Spec.Queue, kept.Spec.MinResources = pg.Spec.Queue, pg.Spec.MinResources

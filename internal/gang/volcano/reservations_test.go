@@ -24,8 +24,8 @@ func waitingGang(namespace, model, queue string, phase schedulingv1beta1.PodGrou
 		needs["nvidia.com/gpu"] = gpus(gpuCount)["nvidia.com/gpu"]
 	}
 	return &volcano.PodGroup{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: model + "-0", OwnerReferences: []metav1.OwnerReference{{Kind: "ModelServing", Name: model, Controller: new(true)}}},
-		Spec:       schedulingv1beta1.PodGroupSpec{Queue: queue, MinResources: &needs},
+		Namespace: namespace, Name: model + "-0", OwnerReferences: []metav1.OwnerReference{{Kind: "ModelServing", Name: model, Controller: new(true)}},
+		Spec: schedulingv1beta1.PodGroupSpec{Queue: queue, MinResources: &needs},
 		Status: schedulingv1beta1.PodGroupStatus{Phase: phase, Conditions: []schedulingv1beta1.PodGroupCondition{{
 			Type: schedulingv1beta1.PodGroupUnschedulableType, Status: corev1.ConditionTrue, Message: "1/1 tasks in gang unschedulable",
 		}}},

@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -52,7 +51,7 @@ func cpus(n string) corev1.ResourceList { return corev1.ResourceList{"cpu": reso
 
 func TestIgnored(t *testing.T) {
 	type topology = workloadv1alpha1.NetworkTopologySpec
-	tier, named := &topology{HighestTierAllowed: ptr.To(1)}, &topology{HighestTierName: "rack"}
+	tier, named := &topology{HighestTierAllowed: new(1)}, &topology{HighestTierName: "rack"}
 	plain := func() *ModelServingWrapper { return model(func(*corev1.PodSpec) {}) }
 	resources := func(requests, limits corev1.ResourceList) *ModelServingWrapper {
 		return model(func(s *corev1.PodSpec) {
@@ -149,7 +148,7 @@ func TestMinResourcesDoNotKeepAPriorityOutOfItsQueue(t *testing.T) {
 func TestPodGroupOfAnOlderCRDNeedsNoUpdate(t *testing.T) {
 	ms := Sample().Topology(&workloadv1alpha1.NetworkTopologySpec{HighestTierName: "rack"}, nil).Obj()
 	for support, stored := range map[volcano.Support]*schedulingv1beta1.NetworkTopologySpec{
-		v111: nil, v112: {Mode: "hard", HighestTierAllowed: ptr.To(1)}, v114: {Mode: "hard", HighestTierName: "rack"},
+		v111: nil, v112: {Mode: "hard", HighestTierAllowed: new(1)}, v114: {Mode: "hard", HighestTierName: "rack"},
 	} {
 		arrange, pg := newPodGroup(ms, support)
 		pg.Spec.NetworkTopology = stored

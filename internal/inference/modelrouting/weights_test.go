@@ -57,7 +57,7 @@ func TestConversationsMoveOnlyToTheModelThatGains(t *testing.T) {
 }
 
 func TestTheReadierModelAnswersWhateverItsWeight(t *testing.T) {
-	for readiness := Down; readiness < Serving; readiness++ {
+	for readiness := range Serving {
 		shares := serving(100, 0)
 		shares[0].Readiness, shares[1].Readiness = readiness, readiness+1
 		if answers, due := Choose(1, shares); answers != 1 || due != 0 {

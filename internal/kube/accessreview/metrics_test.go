@@ -46,7 +46,7 @@ func TestMetricsFilter(t *testing.T) {
 	api := &reviewer{}
 	server := httptest.NewServer(api)
 	defer server.Close()
-	config := &rest.Config{Host: server.URL, QPS: -1, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}
+	config := &rest.Config{Host: server.URL, QPS: -1, ContentType: "application/json"}
 	filter, err := accessreview.MetricsFilter(config, server.Client())
 	if err != nil {
 		t.Fatal(err)

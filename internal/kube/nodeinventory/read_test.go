@@ -13,7 +13,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,8 +36,8 @@ type listed struct {
 func gpuPod(name string, gpus int64) corev1.Pod {
 	list := corev1.ResourceList{"nvidia.com/gpu": *resource.NewQuantity(gpus, resource.DecimalSI)}
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name, Labels: map[string]string{kueuepod.LabelQueue: "local", kueuepod.LabelGroup: name}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: list, Limits: list}}}},
+		Namespace: "team", Name: name, Labels: map[string]string{kueuepod.LabelQueue: "local", kueuepod.LabelGroup: name},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: list, Limits: list}}}},
 	}
 }
 

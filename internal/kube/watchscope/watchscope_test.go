@@ -45,9 +45,9 @@ func must(t *testing.T, err error) {
 func grant(t *testing.T, namespace string) *rbacv1.RoleBinding {
 	t.Helper()
 	binding := &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "test"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: t.Name()}},
+		Namespace: namespace, Name: "test",
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: t.Name()}},
 	}
 	must(t, server.Client.Create(t.Context(), binding))
 	server.AwaitPermission(t, t.Name(), namespace, "configmaps")
@@ -73,7 +73,7 @@ func start(t *testing.T, scope *Scope, options cache.Options) ctrl.Manager {
 
 func add(t *testing.T, namespace, name string) *corev1.ConfigMap {
 	t.Helper()
-	c := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{"name": name}}}
+	c := &corev1.ConfigMap{Namespace: namespace, Name: name, Labels: map[string]string{"name": name}}
 	must(t, server.Client.Create(t.Context(), c))
 	return c
 }
@@ -172,7 +172,7 @@ func scriptedAPI(objects map[string][]string) (*mergedListWatch, <-chan watchReq
 			if !isAllowed {
 				return nil, apierrors.NewForbidden(corev1.Resource("configmaps"), "", nil)
 			}
-			list := &corev1.ConfigMapList{ListMeta: metav1.ListMeta{ResourceVersion: "1"}}
+			list := &corev1.ConfigMapList{ResourceVersion: "1"}
 			for _, name := range names {
 				list.Items = append(list.Items, *configMap(namespace, name, "1"))
 			}
@@ -196,7 +196,7 @@ type watchRequest struct {
 }
 
 func configMap(namespace, name, version string) *corev1.ConfigMap {
-	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, ResourceVersion: version}}
+	return &corev1.ConfigMap{Namespace: namespace, Name: name, ResourceVersion: version}
 }
 
 // A watch that resumed from another namespace's later resourceVersion would skip changes, such as a revoked key.

@@ -30,13 +30,14 @@ func Last(c *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
 
 // Describe returns a terminated container's exit code, reason and error message as one line of printable text.
 func Describe(t *corev1.ContainerStateTerminated) string {
-	text := fmt.Sprintf("exit code %d", t.ExitCode)
+	var text strings.Builder
+	text.WriteString(fmt.Sprintf("exit code %d", t.ExitCode))
 	for _, part := range []string{t.Reason, lineOf(t)} {
 		if part != "" {
-			text += ": " + part
+			text.WriteString(": " + part)
 		}
 	}
-	return text
+	return text.String()
 }
 
 func lineOf(t *corev1.ContainerStateTerminated) string {

@@ -16,7 +16,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/kueue"
@@ -47,7 +46,7 @@ func Annotations(pod *corev1.Pod, scheduler string) map[string]string {
 	if scheduler != volcano.API.SchedulerName() {
 		return nil
 	}
-	member := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: pod.Labels}}
+	member := &corev1.Pod{Labels: pod.Labels}
 	volcano.API.Join(member, pod.Labels[podmeta.LabelGroup])
 	maps.DeleteFunc(member.Annotations, func(_, value string) bool { return value == "" })
 	return member.Annotations

@@ -12,8 +12,8 @@ import (
 // A forecast keeps the observed failures while it replaces and starts Pods.
 func TestDeviceFailureAppliesOnlyToThePodThatStillWaits(t *testing.T) {
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: "p", UID: "first"},
-		Spec:       corev1.PodSpec{NodeName: "node", ResourceClaims: []corev1.PodResourceClaim{{Name: "gpu"}}},
+		Name: "p", UID: "first",
+		Spec: corev1.PodSpec{NodeName: "node", ResourceClaims: []corev1.PodResourceClaim{{Name: "gpu"}}},
 	}
 	failures := podstate.FindDeviceFailures([]*corev1.Pod{pod}, []corev1.Event{{
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Name: pod.Name, UID: pod.UID},

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 func TestUserFollowsTheRangesAndIsNeverRoot(t *testing.T) {
@@ -20,7 +19,7 @@ func TestUserFollowsTheRangesAndIsNeverRoot(t *testing.T) {
 		{"4294967296/100", "", User{65532, 65532}},
 	} {
 		annotations := map[string]string{annotationUserRange: c.users, annotationGroupRanges: c.groups}
-		if got := In(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Annotations: annotations}}); got != c.want {
+		if got := In(&corev1.Namespace{Annotations: annotations}); got != c.want {
 			t.Errorf("users %q and groups %q give %+v, want %+v", c.users, c.groups, got, c.want)
 		}
 	}

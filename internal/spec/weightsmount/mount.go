@@ -23,7 +23,7 @@ func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
 // variables or mounts that the Pod already has.
 func Mount(pod *corev1.PodSpec, weights Files) {
 	volume := weights.AddVolume(pod)
-	AddVolume(pod, corev1.Volume{Name: ScratchVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+	AddVolume(pod, corev1.Volume{Name: ScratchVolume, EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	files := corev1.VolumeMount{Name: volume.Name, MountPath: ClaimPath, ReadOnly: true}
 	caches := corev1.VolumeMount{Name: volume.Name, MountPath: CachesPath, SubPath: download.CacheFolder}
 	if claim := volume.PersistentVolumeClaim; claim != nil && claim.ReadOnly {

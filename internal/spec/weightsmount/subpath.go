@@ -28,7 +28,7 @@ func AvoidSubPaths(pod *corev1.PodSpec) {
 				volumes[mount.SubPath] = fmt.Sprintf("%s-subpath-%d", ClaimVolume, len(volumes))
 				// The download creates the directory. With DirectoryOrCreate, the kubelet would create it first, writable only by root.
 				source := &corev1.HostPathVolumeSource{Path: path.Join(root, mount.SubPath), Type: new(corev1.HostPathUnset)}
-				AddVolume(pod, corev1.Volume{Name: volumes[mount.SubPath], VolumeSource: corev1.VolumeSource{HostPath: source}})
+				AddVolume(pod, corev1.Volume{Name: volumes[mount.SubPath], HostPath: source})
 			}
 			mount.Name, mount.SubPath = volumes[mount.SubPath], ""
 		}

@@ -8,7 +8,6 @@ import (
 
 	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -26,7 +25,7 @@ const stalledAfter = 5 * time.Second
 // DeleteCRD therefore annotates a CRD whose deletion has stalled.
 func (s *APIServer) DeleteCRD(t testing.TB, name string) {
 	t.Helper()
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	crd := &apiextensionsv1.CustomResourceDefinition{Name: name}
 	if err := s.Client.Delete(context.Background(), crd); err != nil {
 		t.Fatalf("delete the CRD %s: %v", name, err)
 	}

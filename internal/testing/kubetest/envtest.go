@@ -21,7 +21,6 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -215,7 +214,7 @@ func RunWithAPIServer(m *testing.M, opts APIServerOptions, server **APIServer) {
 // Namespace creates a namespace with the given labels for one test, and returns its name.
 func (s *APIServer) Namespace(t testing.TB, labels map[string]string) string {
 	t.Helper()
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-", Labels: maps.Clone(labels)}}
+	ns := &corev1.Namespace{GenerateName: "test-", Labels: maps.Clone(labels)}
 	if err := s.Client.Create(context.Background(), ns); err != nil {
 		t.Fatalf("create a namespace: %v", err)
 	}

@@ -43,7 +43,7 @@ type Kubelet struct {
 func StartKubelet(t testing.TB, server *APIServer, ns string, now func() time.Time) *Kubelet {
 	t.Helper()
 	c := server.Client
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node-of-" + ns}}
+	node := &corev1.Node{Name: "node-of-" + ns}
 	if err := c.Create(context.Background(), node); err != nil {
 		t.Fatal(err)
 	}
@@ -91,8 +91,8 @@ func (k *Kubelet) sync(ctx context.Context, pod *corev1.Pod) error {
 		return nil
 	case pod.Spec.NodeName == "":
 		return k.client.SubResource("binding").Create(ctx, pod, &corev1.Binding{
-			ObjectMeta: metav1.ObjectMeta{Name: pod.Name, UID: pod.UID},
-			Target:     corev1.ObjectReference{Kind: "Node", Name: k.Node},
+			Name: pod.Name, UID: pod.UID,
+			Target: corev1.ObjectReference{Kind: "Node", Name: k.Node},
 		})
 	case len(pod.Status.ContainerStatuses) == 0:
 		before := pod.DeepCopy()

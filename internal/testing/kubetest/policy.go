@@ -32,22 +32,19 @@ func (s *APIServer) RejectUpdates(t testing.TB, namespace, resource, unless, mes
 	t.Helper()
 	name := strings.ReplaceAll(resource, "/", "-") + "-in-" + namespace
 	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionregistrationv1.ValidatingAdmissionPolicySpec{
 			MatchConstraints: &admissionregistrationv1.MatchResources{
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
-				ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{
+				ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{
 					Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Update},
-					Rule: admissionregistrationv1.Rule{
-						APIGroups: []string{workloadv1alpha1.GroupName}, APIVersions: []string{"*"}, Resources: []string{resource},
-					},
-				}}},
+					APIGroups:  []string{workloadv1alpha1.GroupName}, APIVersions: []string{"*"}, Resources: []string{resource}}},
 			},
 			Validations: []admissionregistrationv1.Validation{{Expression: unless, Message: message}},
 		},
 	}
 	binding := &admissionregistrationv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: admissionregistrationv1.ValidatingAdmissionPolicyBindingSpec{
 			PolicyName: name, ValidationActions: []admissionregistrationv1.ValidationAction{admissionregistrationv1.Deny},
 		},
@@ -97,7 +94,7 @@ func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Pa
 	}))
 	t.Cleanup(server.Close)
 	config := &admissionregistrationv1.MutatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Name: namespace,
 		Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name: "mutate.policy.example", AdmissionReviewVersions: []string{"v1"}, SideEffects: ptr.To(admissionregistrationv1.SideEffectClassNone),
 			ClientConfig: admissionregistrationv1.WebhookClientConfig{
@@ -106,9 +103,7 @@ func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Pa
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-				Rule: admissionregistrationv1.Rule{
-					APIGroups: []string{"*"}, APIVersions: []string{"*"}, Resources: slices.AppendSeq([]string{"configmaps"}, maps.Keys(patches)),
-				},
+				APIGroups:  []string{"*"}, APIVersions: []string{"*"}, Resources: slices.AppendSeq([]string{"configmaps"}, maps.Keys(patches)),
 			}},
 		}},
 	}
@@ -121,7 +116,7 @@ func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Pa
 		}
 	})
 	gangwaytesting.Eventually(t, "the webhook to be called", func(ctx context.Context) error {
-		probe := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"}}
+		probe := &corev1.ConfigMap{Namespace: namespace, Name: "probe"}
 		if err := s.Client.Create(ctx, probe, client.DryRunAll); err != nil || probe.Annotations[annotationStamp] != "" {
 			return err
 		}

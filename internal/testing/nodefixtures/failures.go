@@ -123,7 +123,7 @@ func (f Failure) Inject(pod *corev1.Pod) *corev1.Event {
 
 func (f Failure) event(pod *corev1.Pod) *corev1.Event {
 	return &corev1.Event{
-		ObjectMeta:     metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
+		Namespace: pod.Namespace, Name: pod.Name,
 		InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name},
 		Type:           corev1.EventTypeWarning, Reason: f.Reason, Message: f.Message, LastTimestamp: metav1.Now(),
 	}

@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 )
 
@@ -33,7 +32,7 @@ func Node(t testing.TB, kind string) *corev1.Node {
 // Slice returns a ResourceSlice with one GPU on the given node, as NVIDIA's DRA driver publishes it.
 func Slice(node string) *resourcev1.ResourceSlice {
 	return &resourcev1.ResourceSlice{
-		ObjectMeta: metav1.ObjectMeta{Name: node},
+		Name: node,
 		Spec: resourcev1.ResourceSliceSpec{
 			Driver: "gpu.nvidia.com", NodeName: &node, Pool: resourcev1.ResourcePool{Name: node, ResourceSliceCount: 1},
 			Devices: []resourcev1.Device{{Name: "gpu-0"}},

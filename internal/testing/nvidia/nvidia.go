@@ -34,7 +34,7 @@ const RequestName = "gpu"
 // Slice returns a node's ResourceSlice with whole GPUs, which are named gpu-0, gpu-1 and so on.
 func Slice(node string, p Product, gpus int) *resourcev1.ResourceSlice {
 	s := &resourcev1.ResourceSlice{
-		ObjectMeta: metav1.ObjectMeta{Name: node + "-" + dra.Driver},
+		Name: node + "-" + dra.Driver,
 		Spec: resourcev1.ResourceSliceSpec{
 			Driver: dra.Driver, NodeName: &node, Pool: resourcev1.ResourcePool{Name: node, Generation: 1, ResourceSliceCount: 1},
 		},
@@ -143,7 +143,7 @@ func text(s string) resourcev1.DeviceAttribute { return resourcev1.DeviceAttribu
 // Classes returns the DeviceClasses gpu.nvidia.com and mig.nvidia.com.
 func Classes() []resourcev1.DeviceClass {
 	class := func(name, kind string, extendedResource *string) resourcev1.DeviceClass {
-		return resourcev1.DeviceClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: resourcev1.DeviceClassSpec{
+		return resourcev1.DeviceClass{Name: name, Spec: resourcev1.DeviceClassSpec{
 			Selectors: Selectors(fmt.Sprintf("device.driver == '%s' && %s", dra.Driver, Has("type", kind))), ExtendedResourceName: extendedResource,
 		}}
 	}
@@ -176,7 +176,7 @@ func ClaimSpec(class string, count int64, selectors ...string) resourcev1.Resour
 // Template returns a ResourceClaimTemplate for claims with the given spec.
 func Template(namespace, name string, spec resourcev1.ResourceClaimSpec) *resourcev1.ResourceClaimTemplate {
 	return &resourcev1.ResourceClaimTemplate{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: resourcev1.ResourceClaimTemplateSpec{Spec: spec},
+		Namespace: namespace, Name: name, Spec: resourcev1.ResourceClaimTemplateSpec{Spec: spec},
 	}
 }
 
@@ -187,7 +187,7 @@ func Allocated(namespace, name, node string, deviceNames []string, pods ...*core
 	if strings.Contains(deviceNames[0], "-mig-") {
 		class = dra.ClassMIG
 	}
-	claim := &resourcev1.ResourceClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: ClaimSpec(class, int64(len(deviceNames)))}
+	claim := &resourcev1.ResourceClaim{Namespace: namespace, Name: name, Spec: ClaimSpec(class, int64(len(deviceNames)))}
 	onNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
 	claim.Status.Allocation = &resourcev1.AllocationResult{
 		NodeSelector: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{onNode}}}},

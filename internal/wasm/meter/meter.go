@@ -91,7 +91,7 @@ func Rewrite(module []byte) (Metered, error) {
 		}
 		sections[id] = all.take(all.takeNumber())
 	}
-	w := &rewriter{reader: reader{err: all.err}}
+	w := &rewriter{err: all.err}
 	out := []byte(header)
 	for _, s := range []struct {
 		id      byte

@@ -48,7 +48,7 @@ func addHubCache(pod *corev1.PodSpec, files weightsmount.Files, engineImage stri
 	linker.Env, linker.VolumeMounts = []corev1.EnvVar{NoGPUs}, []corev1.VolumeMount{cache}
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{linker})
 
-	weightsmount.AddVolume(pod, corev1.Volume{Name: hubCacheVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+	weightsmount.AddVolume(pod, corev1.Volume{Name: hubCacheVolume, EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	for i := range pod.Containers {
 		weightsmount.AddMounts(&pod.Containers[i], cache)
 		weightsmount.PrependEnv(&pod.Containers[i], corev1.EnvVar{Name: EnvHubCache, Value: hubCachePath})

@@ -42,7 +42,7 @@ func NewDownload(name string, pod *corev1.PodSpec, secretName string) corev1.Con
 }
 
 func keysOf(secretName, prefix string) corev1.EnvFromSource {
-	return corev1.EnvFromSource{Prefix: prefix, SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: secretName}}}
+	return corev1.EnvFromSource{Prefix: prefix, SecretRef: &corev1.SecretEnvSource{Name: secretName}}
 }
 
 // withReferences returns the environment variables that isWanted selects, plus the earlier variables that their values

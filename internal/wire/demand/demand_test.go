@@ -130,15 +130,15 @@ func TestSum(t *testing.T) {
 		"no data plane": {nil, Total{Missing: "no proxy Pod is running"}},
 		"complete": {
 			[]Plane{plane("a", "", a), plane("b", "", b)},
-			Total{Load: Load{Requests: both, Draining: map[string]int{"ended": 0, "busy": 2}, Hung: []string{"for-all"}}},
+			Total{Requests: both, Draining: map[string]int{"ended": 0, "busy": 2}, Hung: []string{"for-all"}},
 		},
 		"a missing report takes nothing away": {
 			[]Plane{plane("a", "", a), plane("b", "", b), {Name: "c", Missing: "is gone"}},
-			Total{Load: Load{Requests: both, Draining: map[string]int{"busy": 2}}, Missing: "proxy Pod c is gone"},
+			Total{Requests: both, Draining: map[string]int{"busy": 2}, Missing: "proxy Pod c is gone"},
 		},
 		"nor does an old one": {
 			[]Plane{plane("a", "", a), plane("b", "is old", b)},
-			Total{Load: Load{Requests: both, Draining: map[string]int{"busy": 2}}, Missing: "proxy Pod b is old"},
+			Total{Requests: both, Draining: map[string]int{"busy": 2}, Missing: "proxy Pod b is old"},
 		},
 	} {
 		if diff := cmp.Diff(tc.want, Sum(tc.planes, "m")); diff != "" {

@@ -85,7 +85,7 @@ func (r *rollout) send(random *rand.Rand) *Observation {
 	isNew := server < r.newServers
 	fails := random.Float64() < s.flaky || isNew && random.Float64() < s.broken || server == 0 && r.faultyGPU
 	failsAgain := random.Float64() < s.flaky
-	o := Observation{Comparison: "a", Request: Request{Client: s.client, Conversation: conversation, Kind: s.kind}}
+	o := Observation{Comparison: "a", Client: s.client, Conversation: conversation, Kind: s.kind}
 	if isNew {
 		o.Servers = []ServerID{{Address: strconv.Itoa(server)}}
 	}

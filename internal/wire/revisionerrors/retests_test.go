@@ -52,7 +52,7 @@ func TestWhichRequestsAreRetested(t *testing.T) {
 func TestRetestsEndWithTheirComparison(t *testing.T) {
 	var tally Tally
 	tally.Follow("next")
-	tally.Add(&Observation{Comparison: "next", Sample: Sample{New: Counts{Requests: 1, Contradictions: 1}}}, time.Now())
+	tally.Add(&Observation{Comparison: "next", New: Counts{Requests: 1, Contradictions: 1}}, time.Now())
 	tally.Follow("later")
 	if tally.HasRetests() || tally.TakeRetest(&Request{}, time.Now().Add(retestInterval)) {
 		t.Error("the new comparison has inherited a retest")

@@ -43,7 +43,7 @@ func holds(random *rand.Rand, planes, steps int, failuresOfOld, failuresOfNew fl
 		return Counts{1, 0}
 	}
 	for request := range 240 * steps {
-		shown, plane := Observation{Comparison: "a", Sample: Sample{Old: draw(failuresOfOld)}}, random.IntN(planes)
+		shown, plane := Observation{Comparison: "a", Old: draw(failuresOfOld)}, random.IntN(planes)
 		if random.IntN(5) <= request/240 {
 			shown.Sample = Sample{New: draw(failuresOfNew)}
 		}
@@ -100,15 +100,15 @@ func TestATallyReportsOnlyRecentContradictionsOfItsComparison(t *testing.T) {
 		}
 	}
 	tally.Follow("a")
-	tally.Add(&Observation{Comparison: "a", Sample: Sample{New: Counts{100, 0}}}, now)
-	tally.Add(&Observation{Comparison: "earlier", Sample: Sample{New: Counts{1, 1}}}, now)
+	tally.Add(&Observation{Comparison: "a", New: Counts{100, 0}}, now)
+	tally.Add(&Observation{Comparison: "earlier", New: Counts{1, 1}}, now)
 	expect("without contradictions", nil)
 
-	failure := &Observation{Comparison: "a", Sample: Sample{New: Counts{0, 1}}, RequestID: "\x1b[2J\n" + strings.Repeat("é", 1000)}
+	failure := &Observation{Comparison: "a", New: Counts{0, 1}, RequestID: "\x1b[2J\n" + strings.Repeat("é", 1000)}
 	tally.Add(failure, now)
 	first := &Evidence{Comparison: "a", New: Counts{100, 1}, RequestIDs: []string{"[2J" + strings.Repeat("é", 61)}}
 	expect("with a contradiction", first)
-	tally.Add(&Observation{Comparison: "a", Sample: Sample{New: Counts{10, 0}}}, now)
+	tally.Add(&Observation{Comparison: "a", New: Counts{10, 0}}, now)
 	expect("after a few more requests", first)
 
 	now = now.Add(Window + time.Second)
@@ -125,7 +125,7 @@ func TestEvidenceStaysSmall(t *testing.T) {
 	for i := range 100_000 {
 		name := strconv.Itoa(i)
 		servers := []ServerID{{Address: name}}
-		tally.Add(&Observation{Comparison: "a", Request: Request{Client: name}, Sample: Sample{New: failure}, Servers: servers, OnServers: failure}, now)
+		tally.Add(&Observation{Comparison: "a", Client: name, New: failure, Servers: servers, OnServers: failure}, now)
 	}
 	if p := tally.periods[0]; len(p.senders) > maxTracked || len(p.servers) > maxTracked {
 		t.Errorf("the tally tracks %d senders and %d servers", len(p.senders), len(p.servers))

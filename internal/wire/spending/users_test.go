@@ -73,7 +73,7 @@ func TestOnlyAUserClaimMakesTheNameFromATokenCaseInsensitive(t *testing.T) {
 func TestReportsAreMergedByUser(t *testing.T) {
 	reportOf := func(requests int64, users ...string) (r Report) {
 		for _, user := range users {
-			r.Rows = append(r.Rows, Row{User: user, Totals: Totals{Requests: requests}})
+			r.Rows = append(r.Rows, Row{User: user, Requests: requests})
 			r.Budgets = append(r.Budgets, Budget{User: user, Spent: Totals{Requests: requests}})
 		}
 		return r

@@ -35,7 +35,7 @@ func TestNoOtherPreferenceHelpsAnAvoidedNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]int64{"broken": 0, "suspect": 100, "other": 300, "with-files": 350} {
-		if got := terms.Score(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"zone": "a"}}}); got != want {
+		if got := terms.Score(&corev1.Node{Name: name, Labels: map[string]string{"zone": "a"}}); got != want {
 			t.Errorf("node %s scores %d, want %d", name, got, want)
 		}
 	}
@@ -78,7 +78,7 @@ func TestAnExclusionOnlyRemovesNodes(t *testing.T) {
 			avoidnodes.Exclude(test.pod, test.excluded)
 			var got []string
 			for _, node := range slices.Sorted(maps.Keys(zones)) {
-				matches, err := nodeaffinity.GetRequiredNodeAffinity(test.pod).Match(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node, Labels: map[string]string{"zone": zones[node]}}})
+				matches, err := nodeaffinity.GetRequiredNodeAffinity(test.pod).Match(&corev1.Node{Name: node, Labels: map[string]string{"zone": zones[node]}})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -25,8 +25,8 @@ var onNode = workloadv1alpha1.WeightsSpec{HostPath: "/models"}
 func extendedPod(c corev1.Container, spec workloadv1alpha1.WeightsSpec) *corev1.PodSpec {
 	c.Name, c.Image, spec.Model = "server", cmp.Or(c.Image, officialImage), "org/m"
 	pod := &corev1.PodSpec{Containers: []corev1.Container{c}, Volumes: []corev1.Volume{
-		{Name: "shared", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/shared"}}},
-		{Name: "empty", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}},
+		{Name: "shared", HostPath: &corev1.HostPathVolumeSource{Path: "/shared"}},
+		{Name: "empty", EmptyDir: &corev1.EmptyDirVolumeSource{}},
 	}}
 	weightsmount.Mount(pod, weightsmount.Files{Spec: &spec, Namespace: "team"})
 	SeparateNodes(pod, spec.Model, "")

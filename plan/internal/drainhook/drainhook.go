@@ -18,12 +18,12 @@ func Add(pod *corev1.Pod, seconds int64) {
 	// Every container gets the hook, because the container with the port may be a proxy in front of the engine.
 	for i := range pod.Spec.Containers {
 		if c := &pod.Spec.Containers[i]; c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
-			c.Lifecycle = ptr.To(ptr.Deref(c.Lifecycle, corev1.Lifecycle{}))
+			c.Lifecycle = new(ptr.Deref(c.Lifecycle, corev1.Lifecycle{}))
 			c.Lifecycle.PreStop = &corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: seconds}}
 		}
 	}
 	// Extend the grace period, so that the containers still get the template's full grace period after SIGTERM.
 	grace := ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
-	pod.Spec.TerminationGracePeriodSeconds = ptr.To(seconds + max(0, grace))
+	pod.Spec.TerminationGracePeriodSeconds = new(seconds + max(0, grace))
 	metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationDrainHook, "true")
 }

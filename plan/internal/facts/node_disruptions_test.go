@@ -33,7 +33,7 @@ func TestADeletionAfterANoticeCountsAsAnEviction(t *testing.T) {
 		"a Pod that never served":      {node: tainted, change: func(p *state.Pod) { p.Ready = false }},
 		"a Pod that has ended":         {node: tainted, change: func(p *state.Pod) { p.Status.Phase = corev1.PodFailed }},
 	} {
-		p := &state.Pod{Pod: &corev1.Pod{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Unix(1, 0))}}, Ready: true}
+		p := &state.Pod{Pod: &corev1.Pod{DeletionTimestamp: new(metav1.Unix(1, 0))}, Ready: true}
 		if tc.change != nil {
 			tc.change(p)
 		}

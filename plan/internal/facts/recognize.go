@@ -146,7 +146,7 @@ func drainSeconds(pod, plain *corev1.Pod) int64 {
 func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.Pod {
 	t := rev.Template
 	t.Plugins = slices.DeleteFunc(slices.Clone(t.Plugins), func(p workloadv1alpha1.PluginSpec) bool { return p.Name != plugins.PodTweaks })
-	pod := children.Pod(&workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace}}, t, "", children.PodID{Role: r.Role, Index: p.Index})
+	pod := children.Pod(&workloadv1alpha1.ModelServing{Namespace: p.Namespace}, t, "", children.PodID{Role: r.Role, Index: p.Index})
 	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
 	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
 	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""

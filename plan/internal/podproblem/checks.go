@@ -71,7 +71,7 @@ func TopologyGated(p *state.Pod) *Problem {
 	if p.Annotations[kueuepod.AnnotationPodSetGroup] != "" {
 		cause = KueuePodSetGroupGate
 	}
-	return &Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: why, Details: Details{Cause: cause}}
+	return &Problem{Reason: workloadv1alpha1.ReasonWaitingForQuota, Message: why, Cause: cause}
 }
 
 // Unschedulable reports a Pod that its scheduler has tried and failed to place.
@@ -179,7 +179,7 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 		}
 		return &Problem{
 			Reason: reason, Message: fmt.Sprintf("Pod %q, %s %q: %s", p.Name, what, c.Name, strings.Join(details, "; ")),
-			Details: Details{Pod: p.Name, Container: c.Name},
+			Pod: p.Name, Container: c.Name,
 		}
 	}
 	return nil
@@ -206,18 +206,19 @@ func PodFailed(p *state.Pod) *Problem {
 		}
 		return nil
 	}
-	message := fmt.Sprintf("Pod %q is in phase %s", p.Name, p.Status.Phase)
+	var message strings.Builder
+	message.WriteString(fmt.Sprintf("Pod %q is in phase %s", p.Name, p.Status.Phase))
 	if details := joinReason(p.Status.Reason, p.Status.Message); details != "" {
-		message += ": " + details
+		message.WriteString(": " + details)
 	}
 	for i := range p.Status.ContainerStatuses {
 		c := &p.Status.ContainerStatuses[i]
 		if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
-			message += fmt.Sprintf("; container %q: %s", c.Name, exitlog.Describe(t))
+			message.WriteString(fmt.Sprintf("; container %q: %s", c.Name, exitlog.Describe(t)))
 			break
 		}
 	}
-	return &Problem{Reason: workloadv1alpha1.ReasonPodFailed, Message: message}
+	return &Problem{Reason: workloadv1alpha1.ReasonPodFailed, Message: message.String()}
 }
 
 // NotReady returns a generic problem for any Pod that is not Ready. It never returns nil, so it must be the last check.
@@ -241,7 +242,7 @@ func NotReady(p *state.Pod) *Problem {
 	}
 	return &Problem{
 		Reason: workloadv1alpha1.ReasonPodsNotReady, Transient: true, Message: fmt.Sprintf("Pod %q: %s", p.Name, message),
-		Details: Details{Cause: cause},
+		Cause: cause,
 	}
 }
 

@@ -29,7 +29,7 @@ func decideRecovery(o *outcome, g *arbiter.Group, lost map[*arbiter.Group][]*tar
 	}
 	in := recoveryInput(o, g, lost[g])
 	in.DeferEscalation = true
-	return ptr.To(recovery.Decide(in))
+	return new(recovery.Decide(in))
 }
 
 func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recovery.Input {

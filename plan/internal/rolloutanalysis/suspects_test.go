@@ -17,8 +17,8 @@ var firstVerdict = time.Unix(1000, 0)
 
 func pod(name, uid, node string, created time.Duration) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(uid), CreationTimestamp: metav1.NewTime(firstVerdict.Add(created))},
-		Spec:       corev1.PodSpec{NodeName: node},
+		Name: name, UID: types.UID(uid), CreationTimestamp: metav1.NewTime(firstVerdict.Add(created)),
+		Spec: corev1.PodSpec{NodeName: node},
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 )
 
 func TestAModelRepeatsWhyItsParametersAreIgnored(t *testing.T) {
-	ms := &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Name: "m", UID: "m"}}
+	ms := &workloadv1alpha1.ModelServing{Name: "m", UID: "m"}
 	ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{
 		Name: "llm", RequestParameters: &[]workloadv1alpha1.RequestParameters{{Defaults: &apiextensionsv1.JSON{Raw: []byte(`{"top_k":1}`)}}},
 	}

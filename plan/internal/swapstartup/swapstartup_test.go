@@ -17,7 +17,7 @@ import (
 func at(second int) metav1.Time { return metav1.Unix(int64(1e9+second), 0) }
 
 func podWith(created int, containers ...corev1.ContainerStatus) *state.Pod {
-	return &state.Pod{Pod: &corev1.Pod{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: at(created)}, Status: corev1.PodStatus{ContainerStatuses: containers}}}
+	return &state.Pod{Pod: &corev1.Pod{CreationTimestamp: at(created), Status: corev1.PodStatus{ContainerStatuses: containers}}}
 }
 
 // restarted returns a container that runs again after a crash.

@@ -89,7 +89,7 @@ func addAndRemoveReplicas(m *Model, g *Group, role *Role, ordinals size.Change) 
 		if isWanted(ordinals, r) {
 			wanted = append(wanted, r)
 		} else {
-			g.Surplus = append(g.Surplus, &Replica{Replica: r.Replica, Unit: Unit{Pool: &role.Pool}})
+			g.Surplus = append(g.Surplus, &Replica{Replica: r.Replica, Pool: &role.Pool})
 		}
 	}
 	for _, ordinal := range ordinals.Add {

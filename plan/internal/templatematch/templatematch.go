@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
@@ -32,7 +31,7 @@ func Match(wanted, pod *corev1.Pod) int {
 }
 
 func valuesOf(pod *corev1.Pod) (map[string]any, error) {
-	part := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: pod.Labels, Annotations: pod.Annotations}, Spec: pod.Spec}
+	part := &corev1.Pod{Labels: pod.Labels, Annotations: pod.Annotations, Spec: pod.Spec}
 	part.Spec.SchedulingGates = nil // Scheduling gates are removed before a Pod runs.
 	return runtime.DefaultUnstructuredConverter.ToUnstructured(part)
 }

@@ -29,14 +29,13 @@ type model struct {
 }
 
 func newModel(t *testing.T) *model {
-	return &model{t: t, Input: Input{
+	return &model{t: t,
 		Owner:    &metav1.ObjectMeta{Namespace: "team", Name: "qwen", UID: "uid"},
 		OwnerRef: metav1.OwnerReference{Kind: "ModelServing", Name: "qwen", UID: "uid"},
 		Spec:     &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", ClaimName: "models", SecretName: "hub", Include: []string{"*.json", "*.bin"}},
 		Pod:      enginePod(t),
-		Observed: weightsjob.Observed{Claim: &corev1.PersistentVolumeClaim{}},
-		Now:      time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC),
-	}}
+		Claim:    &corev1.PersistentVolumeClaim{},
+		Now:      time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)}
 }
 
 // pass decides, checks the write and the condition, and applies both.
@@ -283,7 +282,7 @@ func TestReplacedClaimIsFilledAgain(t *testing.T) {
 	m.Claim = nil
 	m.pass("", "ClaimNotFound")
 
-	m.Claim = &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(m.Now)}}
+	m.Claim = &corev1.PersistentVolumeClaim{CreationTimestamp: metav1.NewTime(m.Now)}
 	m.pass("Delete", ReasonDownloading)
 	m.download(first)
 }

@@ -45,18 +45,16 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 	}
 	forms[0].Spec.Containers[0].Command = download.Command(weightsmount.ClaimPath, request)
 	job := &batchv1.Job{
-		TypeMeta: metav1.TypeMeta{APIVersion: batchv1.SchemeGroupVersion.String(), Kind: "Job"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: in.Owner.GetNamespace(), Name: in.jobName(),
-			OwnerReferences: []metav1.OwnerReference{in.OwnerRef},
-			Labels:          map[string]string{},
-			Annotations: map[string]string{
-				annotationSource:   SourceHash(in.Spec),
-				annotationSettings: settingsHash(in),
-				annotationFormat:   record.EngineFormat,
-				annotationCheck:    in.Owner.GetAnnotations()[annotationCheck],
-				annotationFailures: strconv.Itoa(int(record.Failures)),
-			},
+		APIVersion: batchv1.SchemeGroupVersion.String(), Kind: "Job",
+		Namespace: in.Owner.GetNamespace(), Name: in.jobName(),
+		OwnerReferences: []metav1.OwnerReference{in.OwnerRef},
+		Labels:          map[string]string{},
+		Annotations: map[string]string{
+			annotationSource:   SourceHash(in.Spec),
+			annotationSettings: settingsHash(in),
+			annotationFormat:   record.EngineFormat,
+			annotationCheck:    in.Owner.GetAnnotations()[annotationCheck],
+			annotationFailures: strconv.Itoa(int(record.Failures)),
 		},
 		Spec: batchv1.JobSpec{
 			// Gangway handles retries itself, because the Job controller would eventually give up, and does not know
@@ -96,11 +94,9 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	server := engine.Read(&in.Pod.Spec).Container().DeepCopy()
 	template := corev1.PodTemplateSpec{
 		// Disable service mesh sidecars, which would never terminate.
-		ObjectMeta: metav1.ObjectMeta{
-			Labels:      map[string]string{"sidecar.istio.io/inject": "false"},
-			Annotations: map[string]string{"linkerd.io/inject": "disabled"},
-		},
-		Spec: jobPod(in),
+		Labels:      map[string]string{"sidecar.istio.io/inject": "false"},
+		Annotations: map[string]string{"linkerd.io/inject": "disabled"},
+		Spec:        jobPod(in),
 	}
 	pod := &template.Spec
 	pod.Containers[0].Resources = f.size.resources(server)

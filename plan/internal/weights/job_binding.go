@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -29,7 +28,7 @@ func nodesForEngine(in *Input) []string {
 			cluster.Nodes, withKnownPods[node.Node] = append(cluster.Nodes, capacity.NewNode(node.Node, node.Pods)), node.KnowsPods
 		}
 	}
-	chosen, free := capacity.PossibleNodes(cluster, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: in.Owner.GetNamespace()}, Spec: in.Pod.Spec})
+	chosen, free := capacity.PossibleNodes(cluster, &corev1.Pod{Namespace: in.Owner.GetNamespace(), Spec: in.Pod.Spec})
 	if free = slices.DeleteFunc(free, func(node *corev1.Node) bool { return !withKnownPods[node] }); len(free) > 0 {
 		chosen = free
 	}

@@ -43,9 +43,9 @@ func (m *model) withUnboundClaim(mode corev1.PersistentVolumeAccessMode) {
 // node returns one that suits the engine of the tests, but for what change does.
 func node(name string, change func(*weightsjob.Node)) weightsjob.Node {
 	n := weightsjob.Node{KnowsPods: true, Node: &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{corev1.LabelHostname: name, "pool": "gpu", "zone": "a"}},
-		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: gpu, Effect: corev1.TaintEffectNoSchedule}}},
-		Status:     corev1.NodeStatus{Allocatable: quantities(gpu, "8", "cpu", "96", "memory", "1Ti")},
+		Labels: map[string]string{corev1.LabelHostname: name, "pool": "gpu", "zone": "a"},
+		Spec:   corev1.NodeSpec{Taints: []corev1.Taint{{Key: gpu, Effect: corev1.TaintEffectNoSchedule}}},
+		Status: corev1.NodeStatus{Allocatable: quantities(gpu, "8", "cpu", "96", "memory", "1Ti")},
 	}}
 	change(&n)
 	return n
@@ -154,9 +154,8 @@ func TestAJobThatFindsNoPlaceIsMadeAnew(t *testing.T) {
 
 func TestJobPodIsMergedIntoEveryForm(t *testing.T) {
 	m := newModel(t)
-	m.Pod.Spec.Volumes = append(m.Pod.Spec.Volumes, corev1.Volume{Name: "own", VolumeSource: corev1.VolumeSource{
-		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "models"},
-	}})
+	m.Pod.Spec.Volumes = append(m.Pod.Spec.Volumes, corev1.Volume{Name: "own",
+		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "models"}})
 	m.Spec.JobPod = &workloadv1alpha1.WeightsJobPod{
 		Labels:      map[string]string{"team": "chat", weightsjob.Label: "other"},
 		Annotations: map[string]string{"linkerd.io/inject": "enabled"},

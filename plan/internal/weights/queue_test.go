@@ -73,7 +73,7 @@ func TestGatedPodWaitsAndItsEvictionIsNoFailure(t *testing.T) {
 	m.pass("Create", ReasonDownloading)
 	m.Job.Annotations[annotationAvoidsDisks], m.Now = "true", m.Now.Add(time.Hour)
 	m.JobPod = &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{kueuepod.LabelQueue: "gpus", kueuepod.LabelManaged: "true"}},
+		Labels: map[string]string{kueuepod.LabelQueue: "gpus", kueuepod.LabelManaged: "true"},
 		Status: corev1.PodStatus{Conditions: []corev1.PodCondition{
 			{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonSchedulingGated},
 		}},

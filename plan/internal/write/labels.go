@@ -49,7 +49,7 @@ func RequestLabels(o *arbiter.Outcome) (sequences []action.Sequence) {
 		for _, p := range g.AllPods() {
 			selection.counted[p] = hasLabel(p, names.LabelCounted)
 		}
-		w := writer{drainer: drainer{o: o, g: g, selection: &selection, earlier: earlier}}
+		w := writer{o: o, g: g, selection: &selection, earlier: earlier}
 		w.updateLabels()
 		if stages := action.Stages(w.prefillLabels, w.labels); len(stages) > 0 {
 			sequences = append(sequences, action.Sequence{Name: g.Name, Stages: stages})

@@ -79,13 +79,13 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 		if all.Groups[i].Rests {
 			continue
 		}
-		w := writer{drainer: drainer{o: o, g: g, selection: &all.Selection, earlier: earlier}, Group: &all.Groups[i]}
+		w := writer{o: o, g: g, selection: &all.Selection, earlier: earlier, Group: &all.Groups[i]}
 		stages := w.stages()
 		add(g.Name, stages)
 		w.Rests, all.Creates = quiet && len(stages) == 0, all.Creates+w.Creates
 	}
 
-	strays := writer{drainer: drainer{o: o}}
+	strays := writer{o: o}
 	strays.deleteSinglePods(func(arbiter.Proposal) bool { return true })
 	for _, pg := range o.View.UnexpectedGangs {
 		strays.delete(pg, arbiter.ReasonUnwanted)

@@ -99,7 +99,7 @@ func TestAListOfShortPromptsKeepsPeersFromItsEngine(t *testing.T) {
 		size := demand.Size{Slots: 4, Origin: demand.VLLMFlag}
 		all := newPlanes(t, 2, 2, balancing.Settings{Stated: &balancing.Sizing{Flags: map[string]demand.Size{"0": size, "1": size}}})
 		sender, peer := all[0], all[1]
-		list := &call{Target: Target{Picker: sender.Picker, Server: sender.config.Servers[0].Record}}
+		list := &call{Picker: sender.Picker, Server: sender.config.Servers[0].Record}
 		sender.shared.mu.Lock()
 		list.Work = new(sender.shared.load.NewWork(load.Weight{Sequences: 10}))
 		list.Work.BeginCall(list.Server.Load)

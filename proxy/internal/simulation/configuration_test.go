@@ -152,7 +152,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 	config := tokenpolicy.Config{
 		APIKeys: true, Scope: tokenpolicy.ScopeAPIKey, OnLimit: tokenpolicy.Reject,
 		TokensPerMinute: int64(m.TokensPerMinute), ReservedOutputTokens: reservedOutputTokens,
-		Terms: tokenpolicy.Terms{MaxOutputTokens: int32(m.MaxOutputTokens)}, Clients: map[string]tokenpolicy.Terms{}, UserHeaders: map[string]string{},
+		MaxOutputTokens: int32(m.MaxOutputTokens), Clients: map[string]tokenpolicy.Terms{}, UserHeaders: map[string]string{},
 	}
 	if m.SharedLimit {
 		config.Scope = tokenpolicy.ScopeModel
@@ -161,7 +161,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 		config.OnLimit, config.QueueLength, config.QueueSeconds = tokenpolicy.Queue, 100, cmp.Or(m.LimitSeconds, 60)
 	}
 	if keepsUsage {
-		config.Spending = &spending.Rules{Gateway: gatewayName, Prices: m.Prices, Budgets: spending.Budgets{ClientBudgets: map[string]*spending.Limit{}}}
+		config.Spending = &spending.Rules{Gateway: gatewayName, Prices: m.Prices, ClientBudgets: map[string]*spending.Limit{}}
 		config.Spending.UserBudgets.ClientBudgets = map[string]*spending.Limit{}
 	}
 	keys := tokenpolicy.Keys{}

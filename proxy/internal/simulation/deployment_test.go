@@ -34,7 +34,7 @@ type deployment struct {
 }
 
 func newDeployment(m *model, firstIP int) *deployment {
-	d := &deployment{model: m, firstIP: firstIP, replicas: replicas{wanted: m.Engines}, spent: map[account]int{}}
+	d := &deployment{model: m, firstIP: firstIP, wanted: m.Engines, spent: map[account]int{}}
 	if m.ScalesFromZero {
 		d.wanted = 0
 	}

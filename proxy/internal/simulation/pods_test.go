@@ -65,7 +65,7 @@ func (d *deployment) equip(e *engine) {
 // failures do not affect it.
 func newProvider(m *model) *engine {
 	large := &model{Slots: 10_000, StreamInterval: m.StreamInterval}
-	return &engine{model: large, name: "the provider", ip: providerIP, pod: pod{isProvider: true}, cached: map[uint64]bool{}}
+	return &engine{model: large, name: "the provider", ip: providerIP, isProvider: true, cached: map[uint64]bool{}}
 }
 
 func (e *engine) address() string { return fmt.Sprint(e.ip, ":", enginePort) }

@@ -105,7 +105,7 @@ func (d *deployment) manage(now time.Duration) (added []*engine) {
 func (d *deployment) addEngine(now time.Duration) *engine {
 	e := &engine{
 		model: d.model, name: fmt.Sprint(cmp.Or(d.Name, "engine"), " ", d.created), ip: fmt.Sprint("198.51.100.", d.firstIP+d.created),
-		replica: replica{created: now}, cached: map[uint64]bool{},
+		created: now, cached: map[uint64]bool{},
 	}
 	if e.isNew() {
 		e.defect = d.Defect

@@ -50,7 +50,7 @@ func TestAnEngineThatTakesAPromptIsAskedAboutItsCache(t *testing.T) {
 	}))
 	prompt := longPrompt(t, "first ")
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody)
-	response, err := new(Delivery).Send(c, Request{Affinity: balancer.Affinity{Prompt: prompt}}, r)
+	response, err := new(Delivery).Send(c, Request{Prompt: prompt}, r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func TestAPromptThatAStreamRefusesIsNotCached(t *testing.T) {
 	}))
 	prompt, call := longPrompt(t, "first "), &responsewatch.Call{Operation: inference.Of("POST", "/v1/chat/completions"), Streams: true}
 	r, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://llm/v1/chat/completions", nil) //nolint:gocritic // The transports take nil for no body.
-	response, err := new(Delivery).Send(c, Request{Call: call, Affinity: balancer.Affinity{Prompt: prompt}}, r)
+	response, err := new(Delivery).Send(c, Request{Call: call, Prompt: prompt}, r)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -94,7 +94,7 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 	} else {
 		var addresses []server
 		for _, s := range cmp.Or(endpoints, &routing.Endpoints{}).Servers {
-			addresses = append(addresses, server{Server: balancer.Server{Address: s.Address, Draining: s.Draining}})
+			addresses = append(addresses, server{Address: s.Address, Draining: s.Draining})
 		}
 		c = newVersion(settings, "", addresses, last, m)
 	}
@@ -111,7 +111,7 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 func addressesOfRole(all []balancing.Server, role string) (addresses []server) {
 	for i, pool := range balancer.Pools(all) {
 		if s := all[i]; s.Role == role {
-			addresses = append(addresses, server{Server: balancer.Server{Address: s.Address, Draining: s.Draining, Pool: pool}, bootstrapPort: s.BootstrapPort})
+			addresses = append(addresses, server{Address: s.Address, Draining: s.Draining, Pool: pool, bootstrapPort: s.BootstrapPort})
 		}
 	}
 	return addresses

@@ -217,7 +217,7 @@ func (d *round) description() *description {
 
 func (d *round) describe() *description {
 	call, p := d.request.Call, scanLoaded(d.message, d.content)
-	described := &description{Request: revisionerrors.Request{Client: call.Client, Kind: call.Name}, mayFetchURL: p == nil || p.HasURLs()}
+	described := &description{Client: call.Client, Kind: call.Name, mayFetchURL: p == nil || p.HasURLs()}
 	user := d.request.User
 	if p != nil {
 		described.Kind, user = kindOf(call.Name, p), cmp.Or(user, account.UserInBody(p))

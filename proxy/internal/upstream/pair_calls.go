@@ -53,7 +53,7 @@ func newPairCalls(d *Delivery, r *http.Request, a *assignment) *pairCalls {
 // detached returns a separate Delivery for a call that can outlive the request, and therefore must not share the
 // request's Delivery.
 func (p *pairCalls) detached(c *Cluster, call *responsewatch.Call) *Delivery {
-	request := Request{Call: call, Span: p.span, Pair: p.request, Affinity: balancer.Affinity{Name: p.name}, Decompress: true}
+	request := Request{Call: call, Span: p.span, Pair: p.request, Name: p.name, Decompress: true}
 	return &Delivery{cluster: c, request: request, refusedRank: p.refusedRank}
 }
 

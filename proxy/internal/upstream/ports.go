@@ -187,7 +187,7 @@ func unrouted(checked *balancing.Checked, role string, routed []server) (address
 	isRouted := addressesOf(routed)
 	for _, s := range checked.Servers {
 		if s.Role == role && !isRouted[s.Address] {
-			addresses = append(addresses, server{Server: balancer.Server{Address: s.Address}})
+			addresses = append(addresses, server{Address: s.Address})
 		}
 	}
 	return addresses

@@ -85,9 +85,9 @@ func asStored(t *testing.T, written map[string]any, key string) *unstructured.Un
 // dryRunClient passes warnings to the result in the context of a request. The API server has what entries refer to.
 var dryRunClient = sync.OnceValues(func() (client.Client, error) {
 	for _, obj := range []client.Object{
-		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
-		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: baselineNamespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "baseline"}}},
-		&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 1000},
+		&corev1.Namespace{Name: namespace},
+		&corev1.Namespace{Name: baselineNamespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "baseline"}},
+		&schedulingv1.PriorityClass{Name: "high", Value: 1000},
 	} {
 		if err := apiServer.Client.Create(context.Background(), obj); err != nil {
 			return nil, err

@@ -87,9 +87,7 @@ func (w *world) environment(pod *corev1.Pod, c *corev1.Container) map[string]str
 	if service := w.deploy("model").route.Service; service != nil && ptr.Deref(pod.Spec.EnableServiceLinks, true) {
 		env[strings.ToUpper(service.Name)+"_PORT"] = "tcp://10.96.0.2:8000"
 	}
-	for name, value := range w.settings().Variables {
-		env[name] = value
-	}
+	maps.Copy(env, w.settings().Variables)
 	for _, v := range c.Env {
 		switch {
 		case v.ValueFrom == nil:

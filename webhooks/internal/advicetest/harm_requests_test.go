@@ -13,7 +13,6 @@ import (
 	"google.golang.org/protobuf/proto"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -59,7 +58,7 @@ func (w *world) translate() (*translate.Result, *ir.Snapshot) {
 		}
 	}
 	r.Parameters = map[client.ObjectKey]map[string]string{client.ObjectKeyFromObject(g): w.settings().Parameters}
-	r.Secrets = []*corev1.Secret{{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "api-keys"}, Data: map[string][]byte{"alice": []byte("sk-alice")}}}
+	r.Secrets = []*corev1.Secret{{Namespace: namespace, Name: "api-keys", Data: map[string][]byte{"alice": []byte("sk-alice")}}}
 	result := translate.New(translate.Options{ControllerName: names.GatewayController}).Translate(r)
 	return result, result.Snapshots[client.ObjectKeyFromObject(g)]
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -152,7 +151,7 @@ func (w *world) workloads() (all []kueue.Workload) {
 		}
 		i := slices.IndexFunc(all, func(o kueue.Workload) bool { return o.Name == name })
 		if i < 0 {
-			i, all = len(all), append(all, kueue.Workload{ObjectMeta: metav1.ObjectMeta{Name: name}})
+			i, all = len(all), append(all, kueue.Workload{Name: name})
 		}
 		sets := &all[i].Spec.PodSets
 		j := slices.IndexFunc(*sets, func(set kueue.PodSet) bool { return set.Name == podSet })

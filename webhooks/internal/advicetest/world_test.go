@@ -185,7 +185,7 @@ func set(parent any, path []string, value any) any {
 // value returns what is written at a path, or nil.
 func (w *world) value(path string) any {
 	var found any = w.document
-	for _, key := range strings.Split(expand(path), ".") {
+	for key := range strings.SplitSeq(expand(path), ".") {
 		switch parent := found.(type) {
 		case map[string]any:
 			found = parent[key]

@@ -86,7 +86,7 @@ func (r Reader) ignoresWeights(g *gatewayv1.Gateway) bool {
 func unknownKeysOn(gateway client.ObjectKey) gangwayv1alpha1.TokenPolicy {
 	target := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: gatewayv1.ObjectName(gateway.Name)}
 	return gangwayv1alpha1.TokenPolicy{
-		ObjectMeta: metav1.ObjectMeta{Namespace: gateway.Namespace},
+		Namespace: gateway.Namespace,
 		Spec: gangwayv1alpha1.TokenPolicySpec{
 			TargetRefs: []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: target}},
 			APIKeys:    &gangwayv1alpha1.TokenPolicyKeys{Secret: aliaspolicydiff.AnyClient},

@@ -100,7 +100,7 @@ func (h *handler) respondWithoutPod(ctx context.Context, r request) (evictionRes
 	if err := h.live.List(ctx, &models, client.InNamespace(r.pod.Namespace)); err != nil {
 		return evictionResponse{}, fmt.Errorf("list the ModelServings: %w", err)
 	}
-	missing, now := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: r.pod.Name}}, time.Now()
+	missing, now := &corev1.Pod{Name: r.pod.Name}, time.Now()
 	for i := range models.Items {
 		node, err := h.drainedFrom(ctx, &models.Items[i], missing, now)
 		if node != "" || err != nil {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -60,7 +59,7 @@ func BenchmarkConsole(b *testing.B) {
 	})
 	measure("first-large", func() { c.await(b, largeView, "8,000 ready") })
 	measure("change-in-large", func() {
-		remove(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: large, Name: "large-500-server-0-3"}})
+		remove(&corev1.Pod{Namespace: large, Name: "large-500-server-0-3"})
 		c.await(b, largeView, "large-500-server-0-3: Missing")
 	})
 

@@ -24,7 +24,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
@@ -186,7 +185,7 @@ func TestTenTabsAskNoMoreThanOne(t *testing.T) {
 	for path, text := range views {
 		c.await(t, path, text)
 	}
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm-1-server-0-1"}}
+	pod := &corev1.Pod{Namespace: ns, Name: "llm-1-server-0-1"}
 	if err := server.Client.Delete(t.Context(), pod, client.GracePeriodSeconds(0)); err != nil {
 		t.Fatal(err)
 	}

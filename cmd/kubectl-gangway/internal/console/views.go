@@ -155,7 +155,7 @@ func usersView(months *ttlcache.Cache[gatewayMonth, page.Sums]) view {
 		if err != nil {
 			return page.Invalid(err.Error() + ".")
 		}
-		v := page.Users{Usage: page.Usage{Month: month}, Client: page.ClientOf(r.URL.Query()), Filter: r.FormValue("q")}
+		v := page.Users{Month: month, Client: page.ClientOf(r.URL.Query()), Filter: r.FormValue("q")}
 		v.Sums, v.Err = months.Get(r.Context(), gatewayMonth{v.Client.Gateway, month}, usersAge)
 		return v.View(frame)
 	}

@@ -41,7 +41,7 @@ func (c fullCluster) Inventory(_ context.Context, namespace string) (nodeinvento
 		pod.ResourceVersion = "1"
 		view.Pods = append(view.Pods, *pod)
 	}
-	quota := corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "team"}}
+	quota := corev1.ResourceQuota{Namespace: namespace, Name: "team"}
 	quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("1")}
 	view.Limits = capacity.NewLimits(capacity.Rules{Quotas: []corev1.ResourceQuota{quota}}, view.Pods)
 	return nodeinventory.Inventory{View: view}, nil

@@ -18,7 +18,7 @@ import (
 func TestAutoscalerWithoutTargetIsShownWhereItMayBelong(t *testing.T) {
 	ms := gangwaytesting.MakeModelServing("chat").Role(gangwaytesting.MakeRole("decode").Obj()).Obj()
 	autoscaler := func(name, kind, target, reason string) *gangwayv1alpha1.ModelAutoscaler {
-		a := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: name}}
+		a := &gangwayv1alpha1.ModelAutoscaler{Namespace: ms.Namespace, Name: name}
 		a.Spec.ScaleTargetRef = gangwayv1alpha1.ScaleTargetRef{Kind: kind, Name: target}
 		a.Status.Conditions = []metav1.Condition{{Type: "Ready", Reason: reason}}
 		return a

@@ -18,12 +18,12 @@ import (
 
 func TestWhyReportsATemplateThatWasDeletedUnderRunningPods(t *testing.T) {
 	pod := func(name, template string) *corev1.Pod {
-		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name}, Spec: corev1.PodSpec{
+		return &corev1.Pod{Namespace: "ai", Name: name, Spec: corev1.PodSpec{
 			NodeName: "node", ResourceClaims: []corev1.PodResourceClaim{{Name: "gpu", ResourceClaimTemplateName: &template}},
 		}}
 	}
 	template := func(namespace, name string) *resourcev1.ResourceClaimTemplate {
-		return &resourcev1.ResourceClaimTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		return &resourcev1.ResourceClaimTemplate{Namespace: namespace, Name: name}
 	}
 	terminating := pod("terminating", "obsolete")
 	terminating.DeletionTimestamp = new(metav1.Now())

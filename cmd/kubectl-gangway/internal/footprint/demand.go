@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
@@ -58,7 +57,7 @@ func (d Demand) Explain(v capacity.View) capacity.Account {
 // NewPod returns an unscheduled Pod that stands for a Pod that has yet to be created.
 func NewPod(namespace string, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
 	spec.NodeName = ""
-	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: labels}, Spec: spec}
+	return &corev1.Pod{Namespace: namespace, Labels: labels, Spec: spec}
 }
 
 // NewPodOf is like NewPod, but also sets the scheduler and the queue that the ModelServing's Pods use.

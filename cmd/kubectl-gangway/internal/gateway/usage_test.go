@@ -87,7 +87,7 @@ func TestUsageOutput(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return spending.Row{Day: day, Policy: "ai/keys", Client: client, Model: model, Totals: spending.Totals{Requests: 1, Input: 100, Cached: 40, Output: 20, Cost: amount}}
+		return spending.Row{Day: day, Policy: "ai/keys", Client: client, Model: model, Requests: 1, Input: 100, Cached: 40, Output: 20, Cost: amount}
 	}
 	stopped := row("2026-12-31", "alice", "ai/small", "0.1")
 	stopped.Estimated, stopped.CacheWrite = stopped.Totals, 30
@@ -98,9 +98,9 @@ func TestUsageOutput(t *testing.T) {
 				stopped, row("2026-12-31", "batch", "ai/coder", "9007199254.000000000001"))
 			if q.Budgets {
 				usage.Budgets = []spending.Budget{
-					{Policy: "ai/keys", FoundBy: "ai/keys", Client: "alice", Limit: spending.Limit{Per: spending.Month, Cost: spending.Money{Units: 500}}, Spent: spending.Totals{Cost: spending.Money{Units: 145}}},
-					{Policy: "ai/coder", FoundBy: "ai/keys", Client: "batch", Limit: spending.Limit{Per: spending.Day, Tokens: 100}, Spent: spending.Totals{Input: 120}},
-					{Policy: "ai/keys", FoundBy: "ai/keys", Client: "batch", Limit: spending.Limit{Per: spending.Day, Tokens: 60, OnLimit: "warn"}, Spent: spending.Totals{Input: 120}},
+					{Policy: "ai/keys", FoundBy: "ai/keys", Client: "alice", Per: spending.Month, Cost: spending.Money{Units: 500}, Spent: spending.Totals{Cost: spending.Money{Units: 145}}},
+					{Policy: "ai/coder", FoundBy: "ai/keys", Client: "batch", Per: spending.Day, Tokens: 100, Spent: spending.Totals{Input: 120}},
+					{Policy: "ai/keys", FoundBy: "ai/keys", Client: "batch", Per: spending.Day, Tokens: 60, OnLimit: "warn", Spent: spending.Totals{Input: 120}},
 				}
 			}
 			return usage
@@ -139,7 +139,7 @@ func TestUsageByUser(t *testing.T) {
 		return rows
 	}
 	budget := func(client, user string, cost int64) spending.Budget {
-		return spending.Budget{Policy: "ai/keys", FoundBy: "ai/keys", Client: client, User: user, Limit: spending.Limit{Per: spending.Month, Cost: spending.Money{Units: cost}}, Spent: used}
+		return spending.Budget{Policy: "ai/keys", FoundBy: "ai/keys", Client: client, User: user, Per: spending.Month, Cost: spending.Money{Units: cost}, Spent: used}
 	}
 	run := usageCommand(t, []string{"ai/llm", "odd/names", "teams/llm", "refusing/llm"}, func(q spending.Query) any {
 		switch q.Gateway {

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
@@ -48,9 +47,9 @@ func TestOnlyKeysWithACompleteRecordAreUnused(t *testing.T) {
 func TestGatewaysOfASecretCanBeInAnyNamespace(t *testing.T) {
 	policy := func(name, secret string, ancestors ...gatewayv1.PolicyAncestorStatus) gangwayv1alpha1.TokenPolicy {
 		return gangwayv1alpha1.TokenPolicy{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name},
-			Spec:       gangwayv1alpha1.TokenPolicySpec{APIKeys: &gangwayv1alpha1.TokenPolicyKeys{Secret: secret}},
-			Status:     gatewayv1.PolicyStatus{Ancestors: ancestors},
+			Namespace: "team", Name: name,
+			Spec:   gangwayv1alpha1.TokenPolicySpec{APIKeys: &gangwayv1alpha1.TokenPolicyKeys{Secret: secret}},
+			Status: gatewayv1.PolicyStatus{Ancestors: ancestors},
 		}
 	}
 	foreign := gatewayv1.PolicyAncestorStatus{AncestorRef: gatewayv1.ParentReference{Name: "foreign"}}

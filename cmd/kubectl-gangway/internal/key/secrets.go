@@ -94,7 +94,7 @@ func secretsByNamespace(all []gangwayv1alpha1.TokenPolicy) map[string][]string {
 
 // read returns the named Secret. If the Secret does not exist, it returns an empty one without a resourceVersion.
 func (s *secrets) read(ctx context.Context, name string) (*corev1.Secret, error) {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name}}
+	secret := &corev1.Secret{Namespace: s.namespace, Name: name}
 	if err := s.client.Get(ctx, client.ObjectKeyFromObject(secret), secret); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("read the Secret %q: %w", name, err)
 	}

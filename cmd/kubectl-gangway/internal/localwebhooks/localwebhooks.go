@@ -77,7 +77,7 @@ func send(ctx context.Context, handler http.Handler, r Request) (*admissionv1.Ad
 		return nil, err
 	}
 	review := admissionv1.AdmissionReview{
-		TypeMeta: metav1.TypeMeta{APIVersion: admissionv1.SchemeGroupVersion.String(), Kind: "AdmissionReview"},
+		APIVersion: admissionv1.SchemeGroupVersion.String(), Kind: "AdmissionReview",
 		Request: &admissionv1.AdmissionRequest{
 			Kind: metav1.GroupVersionKind(r.Object.GroupVersionKind()), Namespace: r.Object.GetNamespace(), Name: r.Object.GetName(),
 			Operation: r.operation(), DryRun: new(true), Object: runtime.RawExtension{Raw: object},

@@ -108,8 +108,8 @@ func TestWaitingEndsWhenAPodCannotDownload(t *testing.T) {
 	w := newWorld(t)
 	c := w.start(t.Context(), qwen)
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "server", Labels: map[string]string{podmeta.LabelModelServing: w.model().Name}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}, InitContainers: []corev1.Container{{Name: initcontainer.Container, Image: "vllm"}}},
+		Namespace: w.namespace, Name: "server", Labels: map[string]string{podmeta.LabelModelServing: w.model().Name},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}, InitContainers: []corev1.Container{{Name: initcontainer.Container, Image: "vllm"}}},
 	}
 	w.must(server.Client.Create(t.Context(), pod))
 	fail := func(code int32, message string) {

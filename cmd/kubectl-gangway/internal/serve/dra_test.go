@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	resourcev1 "k8s.io/api/resource/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -77,8 +76,8 @@ func (w *world) configureVolcano(allocatesClaims bool) {
 
 func (w *world) setVolcanoPredicates(arguments string) {
 	w.Helper()
-	w.must(client.IgnoreAlreadyExists(server.Client.Create(w.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: volcano.ConfigNamespace}})))
-	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: volcano.ConfigNamespace, Name: volcano.ConfigName}, Data: map[string]string{
+	w.must(client.IgnoreAlreadyExists(server.Client.Create(w.Context(), &corev1.Namespace{Name: volcano.ConfigNamespace})))
+	config := &corev1.ConfigMap{Namespace: volcano.ConfigNamespace, Name: volcano.ConfigName, Data: map[string]string{
 		volcano.ConfigKey: fmt.Sprintf(`{actions: allocate, tiers: [{plugins: [{name: gang}, {name: predicates, arguments: %s}]}]}`, arguments),
 	}}
 	w.must(client.IgnoreNotFound(server.Client.Delete(w.Context(), config)))

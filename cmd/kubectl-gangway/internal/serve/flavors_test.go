@@ -117,7 +117,7 @@ func (w *queueWorld) wantFlavors(ms *workloadv1alpha1.ModelServing, want ...stri
 				}
 			}
 		}
-		matches, err := nodeaffinity.GetRequiredNodeAffinity(pod).Match(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Labels: nodeLabels}})
+		matches, err := nodeaffinity.GetRequiredNodeAffinity(pod).Match(&corev1.Node{Labels: nodeLabels})
 		w.must(err)
 		if matches {
 			got = append(got, f.name)

@@ -45,7 +45,7 @@ func (w *world) wantNoModel() {
 // setQuota does the work of the quota's controller, which does not run here.
 func (w *world) setQuota(hard, used string) {
 	w.Helper()
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "team"}}
+	quota := &corev1.ResourceQuota{Namespace: w.namespace, Name: "team"}
 	w.must(client.IgnoreNotFound(server.Client.Delete(w.Context(), quota)))
 	w.must(yaml.Unmarshal([]byte(hard), &quota.Spec.Hard))
 	w.must(server.Client.Create(w.Context(), quota))
@@ -56,7 +56,7 @@ func (w *world) setQuota(hard, used string) {
 
 func TestRestrictedNamespace(t *testing.T) {
 	w := newWorld(t)
-	w.must(server.Client.Patch(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}}, client.RawPatch(types.MergePatchType,
+	w.must(server.Client.Patch(t.Context(), &corev1.Namespace{Name: w.namespace}, client.RawPatch(types.MergePatchType,
 		[]byte(`{"metadata": {"labels": {"pod-security.kubernetes.io/enforce": "restricted"}, "annotations": {"openshift.io/sa.scc.uid-range": "5000/10"}}}`))))
 	w.awaitNote("violates PodSecurity", "--host-path=/mnt/models")
 	w.serve(qwen, "--host-path=/mnt/models").fails("would reject the model's Pods", "use --claim instead of --host-path")
@@ -124,8 +124,8 @@ spec: {containers: [{name: main, image: notebook, resources: {limits: {nvidia.co
 	w.setQuota("{}", "{}")
 	for name, phase := range map[string]corev1.PodPhase{"server": corev1.PodRunning, "evicted": corev1.PodFailed} {
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: name, Labels: map[string]string{podmeta.LabelModelServing: ms.Name}},
-			Spec:       ms.Spec.Template.Roles[0].EntryTemplate.Spec,
+			Namespace: w.namespace, Name: name, Labels: map[string]string{podmeta.LabelModelServing: ms.Name},
+			Spec: ms.Spec.Template.Roles[0].EntryTemplate.Spec,
 		}
 		gangwaytesting.Eventually(t, "the quota admits the Pod", func(ctx context.Context) error { return server.Client.Create(ctx, pod) })
 		pod.Status.Phase = phase
@@ -167,13 +167,13 @@ func TestAdmissionThatNeverAnswersInTime(t *testing.T) {
 		<-r.Context().Done()
 	}))
 	t.Cleanup(silent.Close)
-	policy := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}, Webhooks: []admissionv1.ValidatingWebhook{{
+	policy := &admissionv1.ValidatingWebhookConfiguration{Name: w.namespace, Webhooks: []admissionv1.ValidatingWebhook{{
 		Name: "silent.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
 		ClientConfig:      admissionv1.WebhookClientConfig{URL: &silent.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: silent.Certificate().Raw})},
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: w.namespace}},
 		Rules: []admissionv1.RuleWithOperations{{
 			Operations: []admissionv1.OperationType{admissionv1.Create},
-			Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
+			APIGroups:  []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"},
 		}},
 	}}}
 	w.must(server.Client.Create(t.Context(), policy))
@@ -182,8 +182,8 @@ func TestAdmissionThatNeverAnswersInTime(t *testing.T) {
 		ctx, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "probe"},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
+			Namespace: w.namespace, Name: "probe",
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
 		}
 		_ = server.Client.Create(ctx, pod, client.DryRunAll) // It fails once the policy applies.
 		return gangwaytesting.Equal(true, isAsked.Load())

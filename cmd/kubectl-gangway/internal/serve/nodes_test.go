@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -24,7 +23,7 @@ func (w *world) addNode(name string, gpus corev1.ResourceName, count int64, labe
 	resources := corev1.ResourceList{
 		gpus: *resource.NewQuantity(count, resource.DecimalSI), "cpu": resource.MustParse("64"), "memory": resource.MustParse("64Gi"), "pods": resource.MustParse("110"),
 	}
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: set}, Status: corev1.NodeStatus{Capacity: resources, Allocatable: resources}}
+	node := &corev1.Node{Name: name, Labels: set, Status: corev1.NodeStatus{Capacity: resources, Allocatable: resources}}
 	w.must(createReadyNode(w.Context(), node))
 	w.Cleanup(func() { w.must(server.Client.Delete(context.Background(), node)) })
 	return node
@@ -106,8 +105,8 @@ func (w *world) hold(node *corev1.Node, model string) {
 	w.Helper()
 	gpus := corev1.ResourceRequirements{Limits: corev1.ResourceList{"nvidia.com/gpu": node.Status.Allocatable["nvidia.com/gpu"]}}
 	pod := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: model, Labels: map[string]string{podmeta.LabelModelServing: model}},
-		Spec:       corev1.PodSpec{NodeName: node.Name, Containers: []corev1.Container{{Name: "vllm", Image: "vllm", Resources: gpus}}},
+		Namespace: w.namespace, Name: model, Labels: map[string]string{podmeta.LabelModelServing: model},
+		Spec: corev1.PodSpec{NodeName: node.Name, Containers: []corev1.Container{{Name: "vllm", Image: "vllm", Resources: gpus}}},
 	}
 	w.must(server.Client.Create(w.Context(), pod))
 	w.Cleanup(func() { w.must(server.Client.Delete(context.Background(), pod, client.GracePeriodSeconds(0))) })

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
@@ -61,7 +60,7 @@ func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev
 	if c.DownloadSecret() == "" {
 		return nil, nil
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Secret}}
+	secret := &corev1.Secret{Namespace: c.Namespace, Name: c.Secret}
 	err := r.client.Get(ctx, client.ObjectKeyFromObject(secret), secret)
 	isMissing := apierrors.IsNotFound(err)
 	switch {

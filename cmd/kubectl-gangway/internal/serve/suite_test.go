@@ -22,7 +22,6 @@ import (
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/client-go/rest"
@@ -114,9 +113,7 @@ func createNodes(ctx context.Context) (err error) {
 	for _, pool := range pools {
 		for i := range pool.nodes {
 			err = errors.Join(err, createReadyNode(ctx, &corev1.Node{
-				ObjectMeta: metav1.ObjectMeta{
-					Name: fmt.Sprintf("gpu-%s-%d", pool.name, i), Labels: map[string]string{"pool": pool.name, "nvidia.com/gpu.memory": pool.memory},
-				},
+				Name: fmt.Sprintf("gpu-%s-%d", pool.name, i), Labels: map[string]string{"pool": pool.name, "nvidia.com/gpu.memory": pool.memory},
 				Status: corev1.NodeStatus{Capacity: resources, Allocatable: resources},
 			}))
 		}

@@ -156,7 +156,7 @@ func (b *Backends) read(wanted ID) (*Backend, report.Problem) {
 }
 
 func newBackend(id ID, isModel bool) *Backend {
-	return &Backend{ID: id, Backend: ir.Backend{Name: id.Name(), Protocol: id.Protocol, Model: isModel}}
+	return &Backend{ID: id, Name: id.Name(), Protocol: id.Protocol, Model: isModel}
 }
 
 func withGroup(kind string) string { return kind + "." + string(groups[kind]) }

@@ -192,7 +192,7 @@ func (l rankList) addPod(pod rankedPod, first string, entry *corev1.Pod, engineN
 	if i < 0 {
 		return
 	}
-	p := extraPort{Endpoint: ir.Endpoint{Address: pod.Status.PodIPs[i].IP}, isReady: true, size: engine.SizeOf(&pod.Spec)}
+	p := extraPort{Address: pod.Status.PodIPs[i].IP, isReady: true, size: engine.SizeOf(&pod.Spec)}
 	if pod.Pod != entry {
 		p.Draining, p.isReady, p.isLost = pod.DeletionTimestamp != nil, podReady(pod.Pod), podstate.HasLostReadiness(pod.Pod)
 	}

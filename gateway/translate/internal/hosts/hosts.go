@@ -141,7 +141,7 @@ func entriesOfRoute(_ objectindex.Ref, placements *[]placement, put func(hostNam
 func newHost(name hostName, own []entry, modelsOn, usersOn func(hostName) []entry) *host {
 	rules := byPrecedence(own)
 	all := append(slices.Clip(rules), inherited(name, own, modelsOn)...)
-	h := &host{Host: ir.Host{Domain: name.domain, Routes: make([]*ir.Route, len(all))}}
+	h := &host{Domain: name.domain, Routes: make([]*ir.Route, len(all))}
 	for i, e := range heaviestFirst(all) {
 		h.Routes[i] = e.served
 	}

@@ -57,7 +57,7 @@ func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway
 }
 
 func (r reader) parent(kind string, o metav1.Object) Parent {
-	return Parent{Ref: objectindex.Ref{Kind: kind, NamespacedName: objectindex.NameOf(o)}, Gateway: objectindex.NameOf(r.gateway), Generation: o.GetGeneration()}
+	return Parent{Kind: kind, NamespacedName: objectindex.NameOf(o), Gateway: objectindex.NameOf(r.gateway), Generation: o.GetGeneration()}
 }
 
 // rejectionOfSet returns why a Gateway does not accept ListenerSets from a namespace, if it does not. The namespace

@@ -36,7 +36,7 @@ func TestAResultIsComputedAgainWhenItsObjectChanges(t *testing.T) {
 		{"ConfigMap", func(c *Cluster) { c.ConfigMaps.Get(name) }, func(r *input.Resources) { r.ConfigMaps = []*corev1.ConfigMap{{ObjectMeta: meta}} }},
 		{"BackendTLSPolicy", func(c *Cluster) { c.Policies.Get(Ref{"BackendTLSPolicy", name}) }, func(r *input.Resources) {
 			p := &gatewayv1.BackendTLSPolicy{ObjectMeta: meta}
-			p.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Kind: Service, Name: "x"}}}
+			p.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{Kind: Service, Name: "x"}}
 			r.BackendTLSPolicies = []*gatewayv1.BackendTLSPolicy{p}
 		}},
 		{"EndpointSlice", func(c *Cluster) { c.EndpointSlices.Get(service) }, func(r *input.Resources) {
@@ -73,7 +73,7 @@ func TestAResultIsComputedAgainWhenItsObjectChanges(t *testing.T) {
 // grant allows HTTPRoutes of a namespace to refer to Services.
 func grant(namespace, from string, name *gatewayv1.ObjectName) *gatewayv1.ReferenceGrant {
 	return &gatewayv1.ReferenceGrant{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "grant"},
+		Namespace: namespace, Name: "grant",
 		Spec: gatewayv1.ReferenceGrantSpec{
 			From: []gatewayv1.ReferenceGrantFrom{{Group: gatewayv1.GroupName, Kind: "HTTPRoute", Namespace: gatewayv1.Namespace(from)}},
 			To:   []gatewayv1.ReferenceGrantTo{{Kind: "Service", Name: name}},
@@ -108,7 +108,7 @@ func TestReferencesToOtherNamespacesNeedAReferenceGrant(t *testing.T) {
 // Two watches deliver a Pod that belongs to a model and to an InferencePool, and one of them can be behind.
 func TestCopiesOfAPodAreToldApart(t *testing.T) {
 	labels := map[string]string{"app": "a"}
-	first := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "a", Labels: labels}}
+	first := &corev1.Pod{Name: "a", Labels: labels}
 	second := first.DeepCopy()
 	c := New()
 	for _, pods := range [][]*corev1.Pod{{first, second}, {second}, {second, first}, {first}, {first, first}, {first}, nil} {

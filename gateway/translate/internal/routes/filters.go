@@ -149,13 +149,13 @@ func (r *reader) pathChange(path *field.Path, m *gatewayv1.HTTPPathModifier) *ir
 	switch {
 	case m.ReplaceFullPath != nil:
 		check("replaceFullPath", *m.ReplaceFullPath)
-		return &ir.PathChange{Full: ptr.To("/" + strings.TrimLeft(*m.ReplaceFullPath, "/"))}
+		return &ir.PathChange{Full: new("/" + strings.TrimLeft(*m.ReplaceFullPath, "/"))}
 	case m.ReplacePrefixMatch != nil:
 		check("replacePrefixMatch", *m.ReplacePrefixMatch)
 		if !r.prefixes {
 			r.incompatible(path.Child("replacePrefixMatch"), "all matches of the rule must have the path type PathPrefix")
 		}
-		return &ir.PathChange{Prefix: ptr.To("/" + strings.Trim(*m.ReplacePrefixMatch, "/"))}
+		return &ir.PathChange{Prefix: new("/" + strings.Trim(*m.ReplacePrefixMatch, "/"))}
 	default:
 		r.unsupported(path.Child("type"), "%q is not supported; use ReplaceFullPath or ReplacePrefixMatch", m.Type)
 		return nil

@@ -19,10 +19,10 @@ func RandomRoute(seed int64) *gatewayv1.HTTPRoute {
 	fill := randfill.NewWithSeed(seed).NilChance(0.5).NumElements(1, 3).MaxDepth(20).Funcs(
 		func(s *string, c randfill.Continue) { *s = text(c) },
 		func(m *gatewayv1.HTTPPathMatch, c randfill.Continue) {
-			m.Type = ptr.To(gatewayv1.PathMatchType(one(c, "Exact", "PathPrefix", "PathPrefix", "PathPrefix", "RegularExpression")))
-			m.Value = ptr.To(one(c, "/", "/a", "/a/b/", "/%41"))
+			m.Type = new(gatewayv1.PathMatchType(one(c, "Exact", "PathPrefix", "PathPrefix", "PathPrefix", "RegularExpression")))
+			m.Value = new(one(c, "/", "/a", "/a/b/", "/%41"))
 			if *m.Type == gatewayv1.PathMatchRegularExpression {
-				m.Value = ptr.To(text(c))
+				m.Value = new(text(c))
 			}
 		},
 		func(s *gatewayv1.HeaderMatchType, c randfill.Continue) {
@@ -48,13 +48,13 @@ func RandomRoute(seed int64) *gatewayv1.HTTPRoute {
 		},
 		func(p *gatewayv1.HTTPPathModifier, c randfill.Continue) {
 			if c.Bool() {
-				*p = gatewayv1.HTTPPathModifier{Type: gatewayv1.FullPathHTTPPathModifier, ReplaceFullPath: ptr.To(text(c))}
+				*p = gatewayv1.HTTPPathModifier{Type: gatewayv1.FullPathHTTPPathModifier, ReplaceFullPath: new(text(c))}
 			} else {
-				*p = gatewayv1.HTTPPathModifier{Type: gatewayv1.PrefixMatchHTTPPathModifier, ReplacePrefixMatch: ptr.To(text(c))}
+				*p = gatewayv1.HTTPPathModifier{Type: gatewayv1.PrefixMatchHTTPPathModifier, ReplacePrefixMatch: new(text(c))}
 			}
 		},
 		func(f *gatewayv1.Fraction, c randfill.Continue) {
-			f.Denominator = ptr.To(1 + c.Int31n(1<<30))
+			f.Denominator = new(1 + c.Int31n(1<<30))
 			f.Numerator = c.Int31n(*f.Denominator + 1)
 		},
 		func(r *gatewayv1.BackendObjectReference, c randfill.Continue) {
@@ -64,7 +64,7 @@ func RandomRoute(seed int64) *gatewayv1.HTTPRoute {
 		},
 		func(r *gatewayv1.HTTPBackendRef, c randfill.Continue) {
 			c.Fill(&r.BackendObjectReference)
-			r.Weight = ptr.To(c.Int31n(4))
+			r.Weight = new(c.Int31n(4))
 			if c.Intn(5) == 0 {
 				c.Fill(&r.Filters)
 			}
@@ -89,13 +89,13 @@ func RandomRoute(seed int64) *gatewayv1.HTTPRoute {
 				f.RequestMirror = &gatewayv1.HTTPRequestMirrorFilter{}
 				c.Fill(&f.RequestMirror.BackendRef)
 				if c.Bool() {
-					f.RequestMirror.Percent = ptr.To(c.Int31n(101))
+					f.RequestMirror.Percent = new(c.Int31n(101))
 				} else {
 					c.Fill(&f.RequestMirror.Fraction)
 				}
 			case n < 15:
 				f.Type = gatewayv1.HTTPRouteFilterRequestRedirect
-				f.RequestRedirect = &gatewayv1.HTTPRequestRedirectFilter{Scheme: ptr.To(one(c, "http", "https")), Port: ptr.To(1 + c.Int31n(65535))}
+				f.RequestRedirect = &gatewayv1.HTTPRequestRedirectFilter{Scheme: new(one(c, "http", "https")), Port: new(1 + c.Int31n(65535))}
 				c.Fill(&f.RequestRedirect.Hostname)
 				c.Fill(&f.RequestRedirect.Path)
 			case n < 18:

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/target/position"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -73,7 +72,7 @@ func TestDecide(t *testing.T) {
 			tc.pool.Update, tc.pool.Current = v3, cmp.Or(tc.pool.Current, v1)
 			var units []Unit
 			for i, origin := range tc.units {
-				units = append(units, Unit{Origin: origin, Slot: position.Slot{Position: i}, Counts: true})
+				units = append(units, Unit{Origin: origin, Position: i, Counts: true})
 			}
 			d := Decide(&tc.pool, units)
 			var choices []string
@@ -99,7 +98,7 @@ func TestAReplacementFollowsTheDrainedUnit(t *testing.T) {
 		"the replacement is already running": {Pool{UpdateIsSafe: true}, runs(v2), "v2"},
 	} {
 		tc.pool.Update, tc.pool.Current = v3, v1
-		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.replacement, Slot: position.Slot{ReplacementFor: facts.NodeDisruption{Node: "node"}, Extra: true}}})
+		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.replacement, ReplacementFor: facts.NodeDisruption{Node: "node"}, Extra: true}})
 		if got := describe(d.Of(1)); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}

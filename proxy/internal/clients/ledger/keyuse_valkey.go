@@ -91,7 +91,7 @@ func (l *Ledger) sendKeyUse(now time.Time) (*adminapi.ProxyKeyUse, error) {
 		day, isSent := w.sent[id]
 		return isSent && day == days[id]
 	})
-	report := &adminapi.ProxyKeyUse{KeyUse: adminapi.KeyUse{Keys: map[string]adminapi.KeyRecord{}}, Writer: w.name}
+	report := &adminapi.ProxyKeyUse{Keys: map[string]adminapi.KeyRecord{}, Writer: w.name}
 	for isDone := false; !isDone; isDone = len(unsent) == 0 {
 		ids := unsent[:min(len(unsent), batchSize)]
 		unsent = unsent[len(ids):]

@@ -157,7 +157,7 @@ func TestTheRunningCountsOfSeveralAnswersAddUp(t *testing.T) {
 
 func TestEachPartOfAListReportsTheCacheOfOnePrompt(t *testing.T) {
 	list := Estimate{choices: 10, prefix: sharedPrefix{prompts: 10, total: 4400, common: 400}}
-	seen := Result{Tokens: Tokens{Input: 1100, Cached: 300}, HasInput: true, Complete: true, cachedCoversOnePrompt: true}
+	seen := Result{Input: 1100, Cached: 300, HasInput: true, Complete: true, cachedCoversOnePrompt: true}
 	for parts, want := range map[int64]string{10: "300 false", 5: "600 true"} {
 		if got, estimated := list.In(Parts{Sent: parts}).Complete(seen, 0); fmt.Sprint(got.Cached, estimated) != want {
 			t.Errorf("in %d parts: got %d and %t, want %s", parts, got.Cached, estimated, want)

@@ -88,8 +88,8 @@ func TestMissingCountsAreEstimated(t *testing.T) {
 		want Tokens
 	}{
 		"reported":                    {Result{Tokens: Tokens{7, 8, 1, 0}, HasInput: true, HasOutput: true}, Tokens{7, 8, 1, 0}},
-		"only input":                  {Result{Tokens: Tokens{Input: 7}, HasInput: true, Complete: true, Size: 1e6}, Tokens{Input: 7}},
-		"left during a stream":        {Result{Tokens: Tokens{Output: 9}, HasOutput: true, Stream: true}, Tokens{100, 9, 0, 0}},
+		"only input":                  {Result{Input: 7, HasInput: true, Complete: true, Size: 1e6}, Tokens{Input: 7}},
+		"left during a stream":        {Result{Output: 9, HasOutput: true, Stream: true}, Tokens{100, 9, 0, 0}},
 		"left before the first event": {Result{Stream: true}, Tokens{Input: 100}},
 		"left before the response":    {Result{}, Tokens{100, 2 * tokensPerSecond, 0, 0}},
 		"no usage":                    {Result{Complete: true, Size: 80}, Tokens{100, 20, 0, 0}},
@@ -139,7 +139,7 @@ func TestAnswersInTheBackgroundCount(t *testing.T) {
 		want       int64
 	}{
 		{"responses", limited, queued, 900},
-		{"responses", limited, Result{Tokens: Tokens{Output: 1}, HasOutput: true, Stream: true, Size: 80}, 900},
+		{"responses", limited, Result{Output: 1, HasOutput: true, Stream: true, Size: 80}, 900},
 		{"responses", limited, Result{Tokens: Tokens{7, 8, 0, 0}, HasInput: true, HasOutput: true, Size: 80}, 8},
 		{"responses", limited, Result{}, 0},
 		{"responses", `{"background":true}`, queued, maxGuess},

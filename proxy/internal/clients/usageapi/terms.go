@@ -91,7 +91,7 @@ func (t terms) budgetAt(now time.Time, l Ledger, limit *spending.Limit, holder l
 func (t terms) limits() Limits {
 	l := Limits{
 		Coverage: t.coverage(), Burst: t.Burst, MaxOpenRequests: t.MaxOpen(), Scope: t.Scope, OnLimit: t.OnLimit,
-		Rates: tokenpolicy.Rates{TokensPerMinute: t.TokensPerMinute, TokensPerHour: t.TokensPerHour, RequestsPerMinute: t.RequestsPerMinute},
+		TokensPerMinute: t.TokensPerMinute, TokensPerHour: t.TokensPerHour, RequestsPerMinute: t.RequestsPerMinute,
 	}
 	l.Shared = l.Shared || t.Scope == tokenpolicy.ScopeModel
 	return l

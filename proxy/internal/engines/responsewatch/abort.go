@@ -2,7 +2,6 @@ package responsewatch
 
 import (
 	"net/http"
-	"sync/atomic"
 )
 
 // A response that the engine has aborted reaches the client unchanged, and is charged for the tokens that it used. The
@@ -21,7 +20,7 @@ func (c *Call) AbortStatus() int {
 	if c == nil {
 		return 0
 	}
-	return int(atomic.LoadInt32(&c.abortStatus))
+	return int(c.abortStatus.Load())
 }
 
 // FailureStatus returns the status to record for a response that failed or was aborted despite a successful HTTP
@@ -44,6 +43,6 @@ func (a *Response) noteAbort() {
 	}
 	// Write the status atomically, because the parts of a split prompt list run on several goroutines.
 	for c := a.call; c != nil; c = c.Whole {
-		atomic.StoreInt32(&c.abortStatus, status)
+		c.abortStatus.Store(status)
 	}
 }

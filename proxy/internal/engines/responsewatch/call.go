@@ -9,6 +9,7 @@ package responsewatch
 
 import (
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -44,9 +45,9 @@ type Call struct {
 	MayHaveActed bool
 	// Whole is the Call for the whole prompt list if this Call is for one part of a split list. Otherwise it is nil.
 	Whole       *Call
-	abortStatus int32
+	abortStatus atomic.Int32
 	// facts is the bit set of the Facts that Note has recorded.
-	facts uint32
+	facts atomic.Uint32
 
 	// HasAddedOption is true if the proxy has added a usage option to stream_options, and will resend the request
 	// without it if the server rejects it.

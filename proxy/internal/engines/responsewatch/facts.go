@@ -2,7 +2,6 @@ package responsewatch
 
 import (
 	"cmp"
-	"sync/atomic"
 )
 
 // Fact is a bit flag for something that must be counted only once per request, however many parts and attempts the
@@ -20,5 +19,5 @@ const (
 
 // Note records a Fact for the whole request, and reports whether this is the first time.
 func (c *Call) Note(f Fact) (isFirst bool) {
-	return atomic.OrUint32(&cmp.Or(c.Whole, c).facts, uint32(f))&uint32(f) == 0
+	return cmp.Or(c.Whole, c).facts.Or(uint32(f))&uint32(f) == 0
 }

@@ -119,12 +119,12 @@ func (c *Check) Next(ctx context.Context) ResultWithStatus {
 	if c.decided.IsZero() {
 		c.verdict, c.decided = ResultWithStatus{Result: Working}, time.Now().Add(-c.Settings.Interval)
 	}
-	found := finding{ResultWithStatus: ResultWithStatus{Result: Working}}
+	found := finding{Result: Working}
 	if !c.Server.HeardSince(c.decided) {
 		found = c.examine(ctx)
 	}
 	if c.Server.HeardSince(c.decided) {
-		found = finding{ResultWithStatus: ResultWithStatus{Result: Working}}
+		found = finding{Result: Working}
 	}
 	c.decide(found)
 	return c.verdict
@@ -149,16 +149,16 @@ func (c *Check) examine(ctx context.Context) finding {
 		return finding{ResultWithStatus: v}
 	}
 	if !c.Server.Accepts(ctx) {
-		return finding{ResultWithStatus: ResultWithStatus{Result: Unavailable}}
+		return finding{Result: Unavailable}
 	}
-	silent := finding{ResultWithStatus: ResultWithStatus{Result: Silent}}
+	silent := finding{Result: Silent}
 	if c.passesWhenBusy.Load() {
 		return silent
 	}
 	before, now := c.counters, c.readProgress(ctx)
 	c.counters = cmp.Or(now.counters, before)
 	if before != "" && before != c.counters {
-		return finding{ResultWithStatus: ResultWithStatus{Result: Busy}}
+		return finding{Result: Busy}
 	}
 	silent.mayBeFull = now.incomplete && c.Server.HasRequestWithoutOutput(c.oldest.sent)
 	return silent

@@ -22,7 +22,7 @@ import (
 const chatPath = "/v1/chat/completions"
 
 func as(policy, client, user string) account.Account {
-	return account.Account{Identity: account.Identity{FoundBy: policy, Client: client}, User: user}
+	return account.Account{FoundBy: policy, Client: client, User: user}
 }
 
 // send passes a request through a route that has a policy for each of the space-separated values of cacheIsolation.

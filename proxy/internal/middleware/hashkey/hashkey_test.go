@@ -20,7 +20,7 @@ func TestTheKeyComesFromWhereThePolicySays(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bed := middlewaretest.New(t)
 			bed.Cluster.Balancing = balancing.Settings{Type: balancing.ConsistentHash, HashKey: c.key, HashHeader: c.header}
-			bed.Client.Accounts = account.Accounts{{Identity: account.Identity{Client: "search"}}}
+			bed.Client.Accounts = account.Accounts{{Client: "search"}}
 			r := middlewaretest.Chat()
 			r.Host = "Models.Example.com:8080"
 			r.Header["X-Tenant"] = []string{"a", "b"}

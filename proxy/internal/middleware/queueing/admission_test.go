@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
@@ -24,7 +23,7 @@ func TestASlotIsHeldUntilTheEngineIsDone(t *testing.T) {
 		"an answer with a length": {http.StatusOK, 6, readOneByte, true},
 		"an error":                {http.StatusInternalServerError, -1, readOneByte, true},
 	} {
-		queues, oneSlot := queue.New(0), queue.Limit{Queue: balancing.Queue{RequestsPerServer: 1}}
+		queues, oneSlot := queue.New(0), queue.Limit{RequestsPerServer: 1}
 		a := &admission{ticket: queues.EnterLimit(oneSlot, queue.Request{})}
 		response := &http.Response{StatusCode: tc.status, ContentLength: tc.length, Body: io.NopCloser(strings.NewReader("answer"))}
 		a.endWith(response)

@@ -7,11 +7,10 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/egress"
-	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 func TestTimeUntilARetry(t *testing.T) {
-	now, client := time.Unix(1e9, 0).UTC(), &Client{Config: aiservice.Config{Retries: 8, Backoff: time.Second}}
+	now, client := time.Unix(1e9, 0).UTC(), &Client{Retries: 8, Backoff: time.Second}
 	for _, c := range []struct {
 		attempts, status int
 		retryAfter       string

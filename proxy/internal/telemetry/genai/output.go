@@ -49,7 +49,7 @@ const (
 // NewOutput returns an Output that keeps at most limit bytes. It calls reserve with the total size before it uses more memory.
 // If that fails, the rest of the response is truncated.
 func NewOutput(operation inference.Operation, limit int, reserve func(total int) bool) *Output {
-	return &Output{operation: &operation, memory: memory{limit: limit, reserve: reserve}, encoder: encoder{limit: limit}}
+	return &Output{operation: &operation, limit: limit, reserve: reserve, encoder: encoder{limit: limit}}
 }
 
 // Begin must be called with the status and headers that the client receives. It decides how the body is recorded.

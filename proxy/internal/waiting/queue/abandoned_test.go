@@ -4,13 +4,11 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 func TestOnlyAsManyRequestsWaitAsWereAbandoned(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
-		limit := Limit{Name: "alice", Queue: balancing.Queue{RequestsPerServer: 2, MaxWaiting: 4, Timeout: second}}
+		limit := Limit{Name: "alice", RequestsPerServer: 2, MaxWaiting: 4, Timeout: second}
 		send := func(runs time.Duration, ended chan struct{}) *call {
 			c := of("alice", 0, runs)
 			c.Ended = ended

@@ -179,7 +179,7 @@ type call struct {
 }
 
 func of(client string, priority int, runs time.Duration) call {
-	return call{Request: Request{Client: client, Priority: priority, Slot: true}, runs: runs}
+	return call{Client: client, Priority: priority, Slot: true, runs: runs}
 }
 
 // send returns when the request runs or waits. Its results are valid after wg.Wait.

@@ -233,7 +233,7 @@ func (all *Queues) Capacity(cluster string, priority int) Capacity {
 	if len(q.usable) == 0 {
 		return Capacity{Most: q.slots.capacity.MostOnOneServer(priority)}
 	}
-	v, newcomer := q.slots.vacancy(priority), &Ticket{Request: Request{Priority: priority}, ignoresWindows: true}
+	v, newcomer := q.slots.vacancy(priority), &Ticket{Priority: priority, ignoresWindows: true}
 	capacity := Capacity{Most: 1}
 	for _, s := range q.slots.servers {
 		capacity.Most = max(capacity.Most, v.most(s))

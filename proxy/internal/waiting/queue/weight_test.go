@@ -116,7 +116,7 @@ func TestServiceIsCountedInSequences(t *testing.T) {
 
 func TestALimitOfOpenRequestsIgnoresWeight(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
-		limit := Limit{Name: "a", Queue: balancing.Queue{RequestsPerServer: 2}}
+		limit := Limit{Name: "a", RequestsPerServer: 2}
 		var admitted []bool
 		for range 3 {
 			ticket := b.EnterLimit(limit, of("a", 0, 0).weighing(24).Request)

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
@@ -33,11 +32,11 @@ func relayTo(t *testing.T, dataPlane http.HandlerFunc) Relay {
 	ofGateway := map[string]string{names.LabelGateway: "llm"}
 	pod := func(name string) *gangwaytesting.PodWrapper {
 		return gangwaytesting.WrapPod(&corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, Labels: ofGateway},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Ports: []corev1.ContainerPort{{Name: "web", ContainerPort: 8080}}}}},
+			Namespace: "ai", Name: name, Labels: ofGateway,
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Ports: []corev1.ContainerPort{{Name: "web", ContainerPort: 8080}}}}},
 		}, time.Now())
 	}
-	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "llm", Labels: ofGateway}, Spec: corev1.ServiceSpec{
+	service := &corev1.Service{Namespace: "ai", Name: "llm", Labels: ofGateway, Spec: corev1.ServiceSpec{
 		Selector: ofGateway, Ports: []corev1.ServicePort{{Port: 443, Protocol: "TCP"}, {Port: 80, Protocol: "TCP", TargetPort: intstr.FromString("web")}},
 	}}
 	return Relay{

@@ -66,7 +66,7 @@ func TestPodsBeyondTheSpecHaveExtraGPUs(t *testing.T) {
 }
 
 func TestModelsOfOneName(t *testing.T) {
-	routed := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "a", Name: "llm"}}
+	routed := &aiinfrav1alpha1.VLLMService{Namespace: "a", Name: "llm"}
 	routed.Status.Address = "http://llm.example.com"
 	failing := gangwaytesting.MakeModelServing("llm").Namespace("b").Condition(condition("Ready", false, "CrashLooping"))
 	objects := (&kubetest.Cache{}).Put(routed, gangwaytesting.MakeModelServing("llm").Namespace("a").Obj(), failing.Obj())
@@ -84,12 +84,11 @@ func TestModelsOfOneName(t *testing.T) {
 func TestARollbackMakesAnOldReplicaSetTheCurrentOne(t *testing.T) {
 	objects := &kubetest.Cache{}
 	for hash, revision := range map[string]string{"good": "10", "bad": "9"} {
-		objects.Put(&appsv1.ReplicaSet{ObjectMeta: metav1.ObjectMeta{
+		objects.Put(&appsv1.ReplicaSet{
 			Name: hash, Annotations: map[string]string{"deployment.kubernetes.io/revision": revision},
-			Labels: map[string]string{names.LabelVLLMService: "llm", appsv1.DefaultDeploymentUniqueLabelKey: hash},
-		}})
+			Labels: map[string]string{names.LabelVLLMService: "llm", appsv1.DefaultDeploymentUniqueLabelKey: hash}})
 	}
-	if got := currentTemplate(t.Context(), objects, &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "llm"}}); got != "good" {
+	if got := currentTemplate(t.Context(), objects, &aiinfrav1alpha1.VLLMService{Name: "llm"}); got != "good" {
 		t.Errorf("got %q", got)
 	}
 }

@@ -108,7 +108,7 @@ func TestUsage(t *testing.T) {
 	for _, name := range []string{"a/llm", "b/llm"} {
 		g := adminclient.GatewayUsage{Gateway: name}
 		g.Stored, g.Rows = true, []spending.Row{{Day: "2026-02-03", Client: "<b>eve", Model: "a/qwen", Totals: used}}
-		g.Budgets = []spending.Budget{{Client: "<b>eve", Limit: spending.Limit{Per: spending.Month, Cost: spending.Money{Units: 1000}}, Spent: used}}
+		g.Budgets = []spending.Budget{{Client: "<b>eve", Per: spending.Month, Cost: spending.Money{Units: 1000}, Spent: used}}
 		gateways = append(gateways, g)
 	}
 	v := Usage{Month: spending.Month.Start(s.frame.Now), Sums: Sums{ByDay: gateways, ByClient: gateways, ByModel: gateways, Failures: errors.New("c/llm is gone")}}

@@ -81,7 +81,7 @@ func (smallCluster) Inventory(context.Context, string) (nodeinventory.Inventory,
 		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 		Allocatable: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("2"), corev1.ResourcePods: resource.MustParse("110")},
 	}}
-	return nodeinventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}, AllPods: true}, nil
+	return nodeinventory.Inventory{Cluster: capacity.New([]corev1.Node{node}, nil), AllPods: true}, nil
 }
 
 func (s *scene) add(t testing.TB, f *fixture.Fixture) {

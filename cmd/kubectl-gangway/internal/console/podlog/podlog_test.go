@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secretmask"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
@@ -32,7 +31,7 @@ func exited(code int32) corev1.ContainerState {
 // podWith returns a Pod that downloads its weights, and whose engine is not its first container.
 func podWith(name string, download, engine, lastOfEngine corev1.ContainerState) *corev1.Pod {
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: corev1.PodSpec{
 			NodeName: "node", InitContainers: []corev1.Container{{Name: "download"}},
 			Containers: []corev1.Container{{Name: "metrics"}, {Name: "engine", Command: []string{"vllm", "serve", "--api-key", "s3cr3t-1"}}},

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 )
@@ -166,15 +167,16 @@ func (d *Diagram) fold() {
 		if len(d.Cards) <= maxOverview {
 			d.Overview = append(d.Overview, Square{Look: card.Look, Title: card.Name + ": " + string(card.State), Count: 1})
 		}
-		appearance := fmt.Sprint(card.State, card.Revision)
+		var appearance strings.Builder
+		appearance.WriteString(fmt.Sprint(card.State, card.Revision))
 		for _, role := range card.Roles {
-			appearance += fmt.Sprint(role.Name, role.Tally, tally(slices.Concat(role.Replicas...)))
+			appearance.WriteString(fmt.Sprint(role.Name, role.Tally, tally(slices.Concat(role.Replicas...))))
 		}
-		if i, found := index[appearance]; found {
+		if i, found := index[appearance.String()]; found {
 			folded[i].Count++
 			continue
 		}
-		index[appearance], folded = len(folded), append(folded, card)
+		index[appearance.String()], folded = len(folded), append(folded, card)
 	}
 	slices.SortStableFunc(folded, func(a, b Card) int { return cmp.Compare(b.Look, a.Look) })
 	shown := min(len(folded), maxCards)

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
@@ -14,8 +13,8 @@ func TestOnlyTheInventoryHasSlimPods(t *testing.T) {
 	ns := server.Namespace(t, nil)
 	for _, namespace := range []string{ns, server.Namespace(t, nil)} {
 		server.Store(t, &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "train"},
-			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "train", Args: []string{"--epochs=3"}}}},
+			Namespace: namespace, Name: "train",
+			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "train", Args: []string{"--epochs=3"}}}},
 		})
 	}
 	r := readerOf(t, ns, rule("configmaps", "list"), rule("pods", "list", "watch"))

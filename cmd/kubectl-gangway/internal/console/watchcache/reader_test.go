@@ -63,7 +63,7 @@ func TestListsForSeveralModelsShareAWatch(t *testing.T) {
 	}
 	await("a")
 	for name, set := range map[string]labels.Set{"a-2": {"model": "a"}, "a-1": {"model": "a"}, "b-1": {"model": "b"}, "foreign": nil} {
-		if err := server.Client.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: name, Labels: set}}); err != nil {
+		if err := server.Client.Create(t.Context(), &corev1.ConfigMap{Namespace: ns, Name: name, Labels: set}); err != nil {
 			t.Fatal(err)
 		}
 	}

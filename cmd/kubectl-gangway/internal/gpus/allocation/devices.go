@@ -47,7 +47,7 @@ func addDevices(byType map[Type][]Node, in Input, name string, node *capacity.No
 	groups, held := groupDevices(in.DRA, name, idle)
 	for _, t := range slices.SortedFunc(maps.Keys(groups), Type.compare) {
 		g := groups[t]
-		n := Node{Name: name, Holders: sumByOwner(g.holders), Counts: Counts{Held: int64(len(g.held))}}
+		n := Node{Name: name, Holders: sumByOwner(g.holders), Held: int64(len(g.held))}
 		if catalog := in.DRA.Devices(); node != nil && !catalog.IsDenied {
 			total, healthy := catalog.Available(g.offered, nil), slices.DeleteFunc(slices.Clone(g.offered), isTainted)
 			free := catalog.Available(healthy, held)

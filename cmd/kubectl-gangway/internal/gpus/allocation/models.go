@@ -143,7 +143,7 @@ type template struct {
 
 func templates(model client.Object) (all []template) {
 	podOf := func(spec corev1.PodSpec) *corev1.Pod {
-		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: model.GetNamespace()}, Spec: spec}
+		return &corev1.Pod{Namespace: model.GetNamespace(), Spec: spec}
 	}
 	switch m := model.(type) {
 	case *workloadv1alpha1.ModelServing:

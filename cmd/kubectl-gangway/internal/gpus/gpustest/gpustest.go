@@ -17,7 +17,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/allocation"
 	"github.com/gangway-serving/gangway/internal/capacity"
-	"github.com/gangway-serving/gangway/internal/kube/nodeinventory"
 	"github.com/gangway-serving/gangway/internal/modelinfo"
 	"github.com/gangway-serving/gangway/internal/podmeta"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -46,7 +45,7 @@ type Cluster struct {
 // Node adds a Ready node with the given GPUs. Each label has the form key=value.
 func (c *Cluster) Node(name string, gpu corev1.ResourceName, gpus int64, labels ...string) *corev1.Node {
 	offered := corev1.ResourceList{corev1.ResourcePods: resource.MustParse("110"), corev1.ResourceCPU: resource.MustParse("96"), gpu: *resource.NewQuantity(gpus, resource.DecimalSI)}
-	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{}}, Status: corev1.NodeStatus{
+	node := corev1.Node{Name: name, Labels: map[string]string{}, Status: corev1.NodeStatus{
 		Capacity: offered, Allocatable: offered.DeepCopy(), Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 	}}
 	for _, label := range labels {
@@ -64,9 +63,7 @@ func (c *Cluster) Pod(owner, node string, gpu corev1.ResourceName, gpus int64) *
 	namespace, kind, name := parts[0], parts[1], parts[2]
 	requests := corev1.ResourceList{gpu: *resource.NewQuantity(gpus, resource.DecimalSI)}
 	pod := corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: fmt.Sprintf("%s-%d", name, len(c.Pods)), ResourceVersion: "1", CreationTimestamp: metav1.NewTime(Now.Add(-5 * time.Minute)),
-		},
+		Namespace: namespace, Name: fmt.Sprintf("%s-%d", name, len(c.Pods)), ResourceVersion: "1", CreationTimestamp: metav1.NewTime(Now.Add(-5 * time.Minute)),
 		Spec: corev1.PodSpec{NodeName: node, Containers: []corev1.Container{
 			{Name: "main", Image: "registry.example/" + name, Resources: corev1.ResourceRequirements{Requests: requests, Limits: requests}},
 		}},
@@ -86,10 +83,8 @@ func (c *Cluster) Pod(owner, node string, gpu corev1.ResourceName, gpus int64) *
 // Route adds the HTTPRoute of a ModelServing, with the conditions that the Gateway reports on it.
 func (c *Cluster) Route(namespace, model string, conditions ...metav1.Condition) {
 	c.Routes = append(c.Routes, gatewayv1.HTTPRoute{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: model, Labels: map[string]string{names.LabelManagedBy: names.ManagedByGangway},
-			OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(gangwaytesting.MakeModelServing(model).Obj())},
-		},
+		Namespace: namespace, Name: model, Labels: map[string]string{names.LabelManagedBy: names.ManagedByGangway},
+		OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(gangwaytesting.MakeModelServing(model).Obj())},
 		Status: gatewayv1.HTTPRouteStatus{RouteStatus: gatewayv1.RouteStatus{Parents: []gatewayv1.RouteParentStatus{{
 			ParentRef: gatewayv1.ParentReference{Name: "llm"}, ControllerName: names.GatewayController, Conditions: conditions,
 		}}}},
@@ -120,7 +115,7 @@ func (c *Cluster) Input() allocation.Input {
 		rules.DRA = capacity.NewDRA(c.DRA.Read(), c.Pods)
 	}
 	return allocation.Input{
-		Inventory:     nodeinventory.Inventory{View: capacity.NewView(&corev1.NodeList{Items: c.Nodes}, c.Pods, rules), AllPods: true},
+		View: capacity.NewView(&corev1.NodeList{Items: c.Nodes}, c.Pods, rules), AllPods: true,
 		ModelServings: c.Models, Routes: c.Routes,
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/tidwall/gjson"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
@@ -43,7 +42,7 @@ func TestFineTunesAreKnownByTheirTemplates(t *testing.T) {
 		{"helper", "novel", "<tool_call> <arg_key>", ""},
 	} {
 		got := ""
-		if f := Of(&model.Model{Name: hub.Name{Model: "org/" + tt.name}, Types: []string{tt.modelType}, ChatTemplate: tt.markers}); f != nil {
+		if f := Of(&model.Model{Model: "org/" + tt.name, Types: []string{tt.modelType}, ChatTemplate: tt.markers}); f != nil {
 			got = f.Name
 		}
 		if got != tt.want {

@@ -38,7 +38,7 @@ type folder string
 func ReadFolder(path string) (*Repository, error) {
 	f := folder(path)
 	absolute, _ := filepath.Abs(path) // Abs fails only without a working directory, in which case reading the directory fails too.
-	r := &Repository{Name: Name{Model: unquoted(filepath.Base(absolute))}, IsFolder: true, Files: map[string]int64{}}
+	r := &Repository{Model: unquoted(filepath.Base(absolute)), IsFolder: true, Files: map[string]int64{}}
 	for _, read := range []func(*Repository) error{f.readSizes, f.readConfig, f.readTemplate, f.readIndexes} {
 		if err := read(r); err != nil {
 			return nil, err

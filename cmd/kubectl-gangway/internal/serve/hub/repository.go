@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"strings"
 
 	"github.com/tidwall/gjson"
 
@@ -186,11 +187,12 @@ func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
 // templates returns the text of a chat_template value, which is either a single template or a list of named templates.
 // A list is concatenated.
 func templates(value gjson.Result) string {
-	text := value.Str
+	var text strings.Builder
+	text.WriteString(value.Str)
 	for _, named := range value.Get("#.template").Array() {
-		text += named.Str
+		text.WriteString(named.Str)
 	}
-	return text
+	return text.String()
 }
 
 func (r *Repository) pathOf(file string) string {

@@ -26,7 +26,7 @@ func (m *Model) AddAdapter(a *Adapter) error {
 	m.Adapters = append(m.Adapters, a)
 	m.MemoryBytes += m.adapterBytes() - before
 	return m.add(Additional{
-		Name: hub.Name{Model: a.Model, Revision: a.Commit}, Include: a.Files, FileBytes: a.bytes, NeedsToken: a.NeedsToken,
+		Model: a.Model, Revision: a.Commit, Include: a.Files, FileBytes: a.bytes, NeedsToken: a.NeedsToken,
 	})
 }
 

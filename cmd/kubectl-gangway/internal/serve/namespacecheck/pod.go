@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -19,7 +18,7 @@ import (
 // countedPod returns one of the model's Pods with the resources that a quota would count: the template's resources,
 // plus as much disk space for the weights as the LimitRanges allow.
 func countedPod(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing) (corev1.Pod, error) {
-	pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, GenerateName: "serve-"}, Spec: *podOf(ms).DeepCopy()}
+	pod := corev1.Pod{Namespace: ms.Namespace, GenerateName: "serve-", Spec: *podOf(ms).DeepCopy()}
 	if ms.Spec.Weights != nil {
 		initcontainer.AddWeights(&pod.Spec, weightsmount.Files{Spec: ms.Spec.Weights, Namespace: ms.Namespace}, "")
 		initcontainer.RequestExpectedDiskSpace(&pod.Spec, ms)

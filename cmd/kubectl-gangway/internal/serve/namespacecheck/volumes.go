@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -20,8 +19,8 @@ func dropsImageVolume(ctx context.Context, c client.Client, ms *workloadv1alpha1
 		return false
 	}
 	probe := &corev1.PodTemplate{
-		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, GenerateName: "serve-"},
-		Template:   corev1.PodTemplateSpec{Spec: *podOf(ms).DeepCopy()},
+		Namespace: ms.Namespace, GenerateName: "serve-",
+		Template: corev1.PodTemplateSpec{Spec: *podOf(ms).DeepCopy()},
 	}
 	if c.Create(ctx, probe, client.DryRunAll) != nil {
 		return received.detailOf("field-dropped") != ""

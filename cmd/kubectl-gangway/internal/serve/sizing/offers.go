@@ -166,7 +166,7 @@ func (h Hardware) usableDevices(class string) map[string][]*dra.Device {
 // smallest device.
 func (h Hardware) offersOfDevices(node *corev1.Node, class string, all []*dra.Device) (offers []offer) {
 	for _, d := range sortedByMemory(all) {
-		o := offer{real: node, resource: NVIDIA, gpu: gpuOf(d), deviceType: deviceType{class: class, product: d.Product(), profile: d.Profile()}}
+		o := offer{real: node, resource: NVIDIA, gpu: gpuOf(d), class: class, product: d.Product(), profile: d.Profile()}
 		o.isShared, o.isInMIGMode = d.IsShared(), h.IsDeviceInMIGMode(d, node)
 		i := slices.IndexFunc(offers, func(known offer) bool {
 			return known.deviceType == o.deviceType && known.isInMIGMode == o.isInMIGMode && hasSameMemory(known.gpu, o.gpu)

@@ -174,7 +174,7 @@ func (f nodeFinder) assume() (*nodeKind, error) {
 	case stated > 0 && stated < gpulabels.MinReportedMemoryFraction*f.GPUMemory:
 		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, but --gpu-memory specifies %s: remove one of them", selector, Size(stated), Size(f.GPUMemory))
 	case stated > 0 || f.GPUMemory > 0:
-		return &nodeKind{resource: resource, gpu: gpu, deviceType: deviceType{class: f.assumedClass()}}, nil
+		return &nodeKind{resource: resource, gpu: gpu, class: f.assumedClass()}, nil
 	}
 	which := "no node"
 	if len(selector) > 0 {

@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
@@ -184,7 +183,7 @@ var errNoFlavor = errors.New("none of the queue's flavors has nodes that match t
 	"add --tolerate for a flavor's taint, or use another queue; if an autoscaler adds such nodes, select them with --node-selector")
 
 func nodeWith(labels map[string]string) *corev1.Node {
-	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Labels: labels}}
+	return &corev1.Node{Labels: labels}
 }
 
 // withAssignments returns the layout with the Kueue flavor assignments whose nodes can hold one replica. isOffered is

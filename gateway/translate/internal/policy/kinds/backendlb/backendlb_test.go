@@ -17,7 +17,7 @@ func TestEachBackendGetsTheSettingsThatItCanUse(t *testing.T) {
 	p := translatetest.Parse(t, translatetest.Gangway("BackendLBPolicy", "a", "sessionPersistence: {}, queue: {}, keepAlive: {}, circuitBreaker: {maxInflightRequests: 3}")).Policies[0]
 	change := Kind.Translate(objectindex.New(), p, types.NamespacedName{}).OnBackend
 	settingsFor := func(name string, protocol ir.Protocol) *balancing.Settings {
-		return change.Apply(policy.Backend{Backend: ir.Backend{Name: name, Protocol: protocol}}).Balancing
+		return change.Apply(policy.Backend{Name: name, Protocol: protocol}).Balancing
 	}
 	if a, b := settingsFor("a", ir.HTTP1), settingsFor("b", ir.HTTP1); a.Session.Name == b.Session.Name || !a.Queue.FollowsEngines {
 		t.Errorf("two backends have %+v and %+v, want a queue and a cookie for each", a, b)
@@ -33,7 +33,7 @@ func TestEachBackendGetsTheSettingsThatItCanUse(t *testing.T) {
 func TestTheQuarantineIsDisabledOnlyExplicitly(t *testing.T) {
 	for spec, want := range map[string]bool{"queue: {}": false, "quarantine: {}": false, "quarantine: {enabled: true}": false, "quarantine: {enabled: false}": true} {
 		p := translatetest.Parse(t, translatetest.Gangway("BackendLBPolicy", "a", spec)).Policies[0]
-		b := Kind.Translate(objectindex.New(), p, types.NamespacedName{}).OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: ir.HTTP1}})
+		b := Kind.Translate(objectindex.New(), p, types.NamespacedName{}).OnBackend.Apply(policy.Backend{Protocol: ir.HTTP1})
 		if got := b.Balancing.NoQuarantine; got != want {
 			t.Errorf("with %s, NoQuarantine is %t, want %t", spec, got, want)
 		}

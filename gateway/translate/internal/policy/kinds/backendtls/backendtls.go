@@ -53,7 +53,7 @@ func translate(c *objectindex.Cluster, p *gatewayv1.BackendTLSPolicy, gateway ty
 	if len(p.Spec.Options) > 0 {
 		verdict.Ignored.Add("spec.options is not supported; remove it")
 	}
-	return policy.Result{StatusDetails: verdict, Effects: policy.Effects{OnBackend: change, RemovesServers: change.settings == nil}}
+	return policy.Result{StatusDetails: verdict, OnBackend: change, RemovesServers: change.settings == nil}
 }
 
 func readValidation(c *objectindex.Cluster, p *gatewayv1.BackendTLSPolicy, envoy bool) (encryption, policy.StatusDetails) {

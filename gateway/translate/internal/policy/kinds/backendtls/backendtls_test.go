@@ -28,7 +28,7 @@ func TestABackendIsNeverReachedWithoutItsTLS(t *testing.T) {
 	} {
 		spec := `targetRefs: [{group: "", kind: Service, name: a}], validation: {hostname: a.example, ` + tc.validation + "}"
 		result := Kind.Translate(objectindex.New(), translatetest.Parse(t, translatetest.GatewayAPI("BackendTLSPolicy", "a", spec)).BackendTLSPolicies[0], types.NamespacedName{})
-		got := result.OnBackend.Apply(policy.Backend{Backend: ir.Backend{Protocol: tc.protocol}, Addresses: make([]ir.Endpoint, 1), FollowsTLSListener: tc.followsTLSListener})
+		got := result.OnBackend.Apply(policy.Backend{Protocol: tc.protocol, Addresses: make([]ir.Endpoint, 1), FollowsTLSListener: tc.followsTLSListener})
 		if (got.TLS != nil) != tc.hasTLS || (got.Addresses != nil) != tc.hasServers || result.Invalid.Found() != (tc.validation == invalid) {
 			t.Errorf("%+v: got %+v with the verdict %+v", tc, got, result.StatusDetails)
 		}

@@ -69,7 +69,7 @@ func translate(c *objectindex.Cluster, s *gangwayv1alpha1.AIService, gateway typ
 }
 
 func unresolved(reason, message string) policy.Result {
-	return policy.Result{StatusDetails: policy.StatusDetails{Unresolved: report.New(reason, message), Invalid: report.New(gatewayv1.PolicyReasonInvalid, message)}}
+	return policy.Result{Unresolved: report.New(reason, message), Invalid: report.New(gatewayv1.PolicyReasonInvalid, message)}
 }
 
 // endpointOf parses and validates a provider's URL. If the URL is invalid, it returns the rule that the URL violates.

@@ -38,7 +38,7 @@ func translate(c *objectindex.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway t
 		config.Spending.Gateway = gateway.String()
 	}
 	isolation, withoutKey := isolationFilters(c, &p.Spec, gateway)
-	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: rejectsRequests(&p.Spec, &config) || len(isolation) > 0, Authenticates: config.APIKeys}}
+	result := policy.Result{IsAccessPolicy: rejectsRequests(&p.Spec, &config) || len(isolation) > 0, Authenticates: config.APIKeys}
 	if withoutKey.Found() {
 		result.IsAccessPolicy, result.Invalid = true, withoutKey
 	}
@@ -93,7 +93,7 @@ func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 	c := tokenpolicy.Config{
 		APIKeys: policies.Authenticates(s), TokensPerMinute: s.TokensPerMinute, TokensPerHour: s.TokensPerHour, RequestsPerMinute: s.RequestsPerMinute,
 		Burst: s.Burst, Scope: cmp.Or(s.Scope, tokenpolicy.ScopeAPIKey), OnLimit: cmp.Or(s.OnLimit, tokenpolicy.Reject),
-		Terms: tokenpolicy.Terms{Priority: s.Priority, MaxOpenRequests: s.MaxOpenRequests, MaxOutputTokens: s.MaxOutputTokens}, Clients: map[string]tokenpolicy.Terms{},
+		Priority: s.Priority, MaxOpenRequests: s.MaxOpenRequests, MaxOutputTokens: s.MaxOutputTokens, Clients: map[string]tokenpolicy.Terms{},
 		Models: map[string][]string{}, UserHeaders: map[string]string{}, AllowedClients: s.AllowedClients,
 	}
 	for _, client := range s.Clients {

@@ -17,7 +17,7 @@ import (
 var Kind = policy.Kind{Name: "WasmPlugin", Targets: policy.RouteTargets, WorksOnEnvoy: true, Translate: policy.Typed(translate)}
 
 func translate(c *objectindex.Cluster, p *gangwayv1alpha1.WasmPlugin, gateway types.NamespacedName) policy.Result {
-	result := policy.Result{Effects: policy.Effects{IsAccessPolicy: !p.Spec.FailOpen}}
+	result := policy.Result{IsAccessPolicy: !p.Spec.FailOpen}
 	loaded := c.Plugins.Get(objectindex.NameOf(p))
 	envoy, someHooks := c.RunsEnvoy(gateway), len(p.Spec.Hooks) > 0 && len(p.Spec.Hooks) < 3
 	switch {

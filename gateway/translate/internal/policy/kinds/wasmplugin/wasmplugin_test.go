@@ -3,7 +3,6 @@ package wasmplugin
 import (
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -32,7 +31,7 @@ func TestWasmPlugin(t *testing.T) {
 		"Envoy":                  {"*", "envoy", spec{}, valid, ""},
 		"hooks on Envoy":         {"*", "envoy", spec{Hooks: []gangwayv1alpha1.WasmHook{"onRequest"}}, valid, policy.ReasonUnsupportedProxy},
 	} {
-		p := &gangwayv1alpha1.WasmPlugin{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "a"}, Spec: tc.spec}
+		p := &gangwayv1alpha1.WasmPlugin{Namespace: "team", Name: "a", Spec: tc.spec}
 		c := objectindex.New()
 		c.Update(&input.Resources{
 			Parameters: map[types.NamespacedName]map[string]string{gateway: {policies.PluginNamespaces: tc.namespaces, "proxy": tc.proxy}},
