@@ -169,8 +169,7 @@ type Failure struct {
 	NextExclusion time.Time `json:"nextExclusion,omitzero"`
 }
 
-// HashOfTemplate returns a short hash of a Pod template, for Failure.Template. For a ModelServing, pass the hashes of
-// its roles as the template.
+// HashOfTemplate returns a short hash of the settings that shape a model's Pods, for Failure.Template.
 func HashOfTemplate(template any) string {
 	data, _ := json.Marshal(template) // The template was decoded from JSON, so encoding it cannot fail.
 	hash := sha256.Sum256(data)
