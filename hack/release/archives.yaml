@@ -20,6 +20,7 @@ builds:
   - -s -w
   - -X=github.com/gangway-serving/gangway/internal/command.release={{ .Env.VERSION }}
   - -X=github.com/gangway-serving/gangway/internal/command.commit={{ .Env.COMMIT }}
+  mod_timestamp: "{{ .Env.SECONDS_SINCE_EPOCH }}" # GoReleaser 2.11 ignores the mtime of builds_info.
   hooks:
     post: go -C hack/image run ./cmd/notices {{ .Os }} {{ .Arch }} ./cmd/kubectl-gangway "{{ .Path }}" dist/goreleaser/{{ .Os }}-{{ .Arch }}
 - {<<: *build, id: linux-arm64, targets: [linux_arm64], skip: '{{ not (contains .Env.PLATFORMS "linux/arm64") }}'}

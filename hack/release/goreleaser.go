@@ -60,7 +60,8 @@ func uploadToGitHub(ctx context.Context, r release, files []file, out io.Writer)
 func goreleaser(ctx context.Context, s source, repository string, out io.Writer, args ...string) *exec.Cmd {
 	// With empty caches, compiling for all platforms can exceed the default timeout.
 	cmd := exec.CommandContext(ctx, "goreleaser", append([]string{"release", "--clean", "--timeout=4h"}, args...)...)
-	cmd.Env = append(os.Environ(), "VERSION="+s.version, "COMMIT="+s.commit, "TIME="+s.time.Format(time.RFC3339), "GITHUB="+repository)
+	cmd.Env = append(os.Environ(), "VERSION="+s.version, "COMMIT="+s.commit, "GITHUB="+repository,
+		"TIME="+s.time.Format(time.RFC3339), fmt.Sprint("SECONDS_SINCE_EPOCH=", s.time.Unix()))
 	cmd.Stdout, cmd.Stderr = out, out
 	return cmd
 }
