@@ -13,7 +13,7 @@ var release = map[string]string{
 	"go.mod":                            "module " + module + "\ngo 1.27\n",
 	"Makefile":                          "demo: lint\nlint:\n",
 	"README.md":                         "Run make demo.",
-	"docs/guide/kind.md":                "make e2e-kind",
+	"docs/guide/quick-start.md":         "make e2e-kind",
 	"docs/testing.md":                   "make lint",
 	"hack/make/tests.mk":                "e2e-kind:\n",
 	"config/crd/bases/models.yaml":      example,

@@ -11,15 +11,18 @@ type SessionPersistence struct {
 	// cookie name, and the header is `x-gangway-session`.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
+	// +kubebuilder:example=chat-session
 	SessionName *string `json:"sessionName,omitempty"`
 
 	// AbsoluteTimeout is how long a session lasts after its first request, such as `1h`. If it is not set, sessions do
 	// not expire.
 	// +optional
+	// +kubebuilder:example="1h"
 	AbsoluteTimeout *gatewayv1.Duration `json:"absoluteTimeout,omitempty"`
 
 	// Type selects whether a cookie or a header carries the token.
 	// +optional
+	// +kubebuilder:validation:Enum=Cookie;Header
 	// +kubebuilder:default=Cookie
 	Type *gatewayv1.SessionPersistenceType `json:"type,omitempty"`
 
@@ -33,6 +36,7 @@ type CookieConfig struct {
 	// LifetimeType controls how long a browser keeps the cookie. A `Session` cookie is deleted when the browser closes.
 	// A `Permanent` cookie is kept for `absoluteTimeout`, which is then required.
 	// +optional
+	// +kubebuilder:validation:Enum=Permanent;Session
 	// +kubebuilder:default=Session
 	LifetimeType *gatewayv1.CookieLifetimeType `json:"lifetimeType,omitempty"`
 }

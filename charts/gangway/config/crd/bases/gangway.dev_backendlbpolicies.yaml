@@ -443,9 +443,10 @@ spec:
                   takes precedence.
                 properties:
                   absoluteTimeout:
-                    description: AbsoluteTimeout is how long a session lasts after
+                    description: 'AbsoluteTimeout is how long a session lasts after
                       its first request, such as `1h`. If it is not set, sessions
-                      do not expire.
+                      do not expire. Example: 1h'
+                    example: 1h
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
                   cookieConfig:
@@ -467,7 +468,8 @@ spec:
                     description: 'SessionName is the name of the cookie or header
                       that carries the token. By default, each backend gets its own
                       cookie name, and the header is `x-gangway-session`. Limits:
-                      up to 128 characters.'
+                      up to 128 characters. Example: chat-session'
+                    example: chat-session
                     maxLength: 128
                     type: string
                   type:
