@@ -343,6 +343,9 @@ linters:
       # Comments in a list of constants may have the form "Name: meaning".
       - linters: [revive]
         text: "^exported: comment on exported (const|var) .* should be of the form"
+      # The Gateway API has deprecated this field, but users' routes still have it.
+      - linters: [staticcheck]
+        text: 'RouteRule\)\.SessionPersistence is deprecated'
       # Tests import the builders of objects without a package name.
       - path: _test\.go
         linters: [revive]

@@ -22,7 +22,8 @@ import (
 func podOfReplicaSet(ns, name, replicaSet string) *corev1.Pod {
 	pod := &corev1.Pod{
 		Namespace: ns, Name: name, Labels: map[string]string{names.LabelVLLMService: "qwen", "pod-template-hash": "abc"},
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: replicaSet, UID: "set", Controller: new(true)}}}
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: replicaSet, UID: "set", Controller: new(true)}},
+	}
 	pod.Spec.Containers = []corev1.Container{{Name: "vllm", Image: "vllm"}}
 	return pod
 }

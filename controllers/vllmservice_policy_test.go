@@ -26,7 +26,8 @@ func (r *routeEnv) addPriorityClassPolicy(class string) {
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: r.team}},
 		ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{
 			Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-			APIGroups:  []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"}}},
+			APIGroups:  []string{"apps"}, APIVersions: []string{"v1"}, Resources: []string{"deployments"},
+		}},
 	}
 	policy := &admissionregistrationv1.MutatingAdmissionPolicy{
 		Name: "prioritize-" + r.team,

@@ -142,8 +142,10 @@ func TestKeepAlivesBeforeTheHeadersAndBeforeAndBetweenTokens(t *testing.T) {
 }
 
 func TestKeepAlivesWhileARequestWaitsInTheDataPlane(t *testing.T) {
-	oneOpen := tokenpolicy.Config{OnLimit: tokenpolicy.Queue, QueueLength: 1, QueueSeconds: 3600,
-		MaxOpenRequests: 1}
+	oneOpen := tokenpolicy.Config{
+		OnLimit: tokenpolicy.Queue, QueueLength: 1, QueueSeconds: 3600,
+		MaxOpenRequests: 1,
+	}
 	for name, s := range map[string]*ir.Snapshot{
 		"for a slot":          queued(countingSnapshot(t)),
 		"for its other calls": addTokenPolicy(modelWith("", countingSnapshot(t).Endpoints[0].Addresses), oneOpen, "alice"),

@@ -116,8 +116,10 @@ func expectList(t *testing.T, c net.Conn, texts ...string) string {
 func TestAListInPartsIsOneRequestForLimitsAndTheLog(t *testing.T) {
 	for _, stream := range []bool{false, true} {
 		engine := &listEngine{}
-		policy := tokenpolicy.Config{TokensPerHour: 1e6,
-			MaxOpenRequests: 1}
+		policy := tokenpolicy.Config{
+			TokensPerHour:   1e6,
+			MaxOpenRequests: 1,
+		}
 		b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine)), twoSlots), policy, "alice"))
 		got := expectList(t, b.beginList(t, fmt.Sprint(`"prompt":["a","b","c","d","e"],"max_tokens":1,"stream":`, stream), asAlice), `{"index":4,"text":"e"}`)
 		engine.expectLists(t, `["a","b"]`, `["c","d"]`, `["e"]`)

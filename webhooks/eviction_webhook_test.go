@@ -124,7 +124,8 @@ func (m *runningModel) otherReplica() func(pod string) (code int32) {
 
 func (m *runningModel) ask(h admission.Handler, pod string) (code int32) {
 	return h.Handle(m.t.Context(), admission.Request{
-		Namespace: m.ms.Namespace, Name: pod, Object: runtime.RawExtension{Raw: []byte("{}")}}).Result.Code
+		Namespace: m.ms.Namespace, Name: pod, Object: runtime.RawExtension{Raw: []byte("{}")},
+	}).Result.Code
 }
 
 func TestEvictionsLeaveMinAvailable(t *testing.T) {

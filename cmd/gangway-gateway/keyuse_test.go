@@ -6,6 +6,7 @@ import (
 	"net"
 	"os/exec"
 	"regexp"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,7 +38,7 @@ func TestKeysAreDisabledAndListedAsUnused(t *testing.T) {
 	gangwaytesting.Eventually(t, "two keys are unused", lists("--unused-for=3s", `^CLIENT.*\nidle .* Valid\nsuspended .* Valid\n$`))
 
 	withoutValkey, pod := g.startProxyPod(controlPlane.xds)
-	both := append(withoutValkey, recording...)
+	both := slices.Concat(withoutValkey, recording)
 	gangwaytesting.Eventually(t, "both Pods accept the key", both.answer(suspended, "small", isServed))
 	key("disable", "suspended")
 	gangwaytesting.Eventually(t, "both Pods reject it", both.answer(suspended, "small", `^401 .*"disabled_api_key"`))

@@ -72,8 +72,10 @@ func TestSecureMetricsNeedPermission(t *testing.T) {
 
 	for token, want := range map[string]int{"": http.StatusUnauthorized, token("other"): http.StatusForbidden, token("prometheus"): http.StatusOK} {
 		// These are the settings of the ServiceMonitor.
-		c, err := rest.HTTPClientFor(&rest.Config{BearerToken: token,
-			ServerName: "gangway-gateway." + namespace + ".svc", CAData: ca.Data[corev1.TLSCertKey]})
+		c, err := rest.HTTPClientFor(&rest.Config{
+			BearerToken: token,
+			ServerName:  "gangway-gateway." + namespace + ".svc", CAData: ca.Data[corev1.TLSCertKey],
+		})
 		must(err)
 		gangwaytesting.Eventually(t, "the status of /metrics", func(context.Context) error {
 			response, err := c.Get("https://" + p.metrics + "/metrics")

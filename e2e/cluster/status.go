@@ -62,7 +62,7 @@ func (s *Status) Print(out io.Writer) error {
 		if !p.Running {
 			state = "exited"
 		}
-		rows.WriteString(fmt.Sprintf("%s\t%s\t%d\t%s\t%s\n", p.Name, state, p.PID, p.Address, p.Log))
+		fmt.Fprintf(&rows, "%s\t%s\t%d\t%s\t%s\n", p.Name, state, p.PID, p.Address, p.Log)
 	}
 	if _, err := io.WriteString(w, rows.String()); err != nil {
 		return fmt.Errorf("print the status: %w", err)

@@ -70,7 +70,8 @@ func TestMistakesAreContained(t *testing.T) {
 
 	backend := func(namespace *gatewayv1.Namespace) []gatewayv1.HTTPBackendRef {
 		return []gatewayv1.HTTPBackendRef{{
-			Namespace: namespace, Name: "missing", Port: ptr.To[gatewayv1.PortNumber](80)}}
+			Namespace: namespace, Name: "missing", Port: ptr.To[gatewayv1.PortNumber](80),
+		}}
 	}
 	for name, tc := range map[string]struct {
 		rule              gatewayv1.HTTPRouteRule

@@ -73,7 +73,8 @@ func plainRoute(namespace, name, host string) *gatewayv1.HTTPRoute {
 			CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: gatewayName}}},
 			Hostnames:       []gatewayv1.Hostname{gatewayv1.Hostname(host)},
 			Rules: []gatewayv1.HTTPRouteRule{{BackendRefs: []gatewayv1.HTTPBackendRef{{
-				Name: "plain", Port: ptr.To[gatewayv1.PortNumber](8000)}}}},
+				Name: "plain", Port: ptr.To[gatewayv1.PortNumber](8000),
+			}}}},
 		},
 	}
 }

@@ -22,8 +22,10 @@ func TestVLLMImageRunsAsUnderAKubelet(t *testing.T) {
 		ClusterIP: corev1.ClusterIPNone, Selector: shellLabels, PublishNotReadyAddresses: true,
 	}})
 	secret := corev1.LocalObjectReference{Name: "keys"}
-	hasFile := &corev1.Probe{PeriodSeconds: 1, FailureThreshold: 1, TimeoutSeconds: 10,
-		Exec: &corev1.ExecAction{Command: []string{"test", "-e", "/tmp/up"}}}
+	hasFile := &corev1.Probe{
+		PeriodSeconds: 1, FailureThreshold: 1, TimeoutSeconds: 10,
+		Exec: &corev1.ExecAction{Command: []string{"test", "-e", "/tmp/up"}},
+	}
 	const untilSIGTERM = "trap 'exit 7' TERM; sleep 3600 & wait"
 	type end struct {
 		Code    int32
@@ -78,8 +80,10 @@ getent hosts absent.` + ns + ` || { test "$own" = "$POD_IP" && printf resolved >
 		"a startup probe that fails": {script: untilSIGTERM, container: corev1.Container{StartupProbe: later(hasFile)}, want: end{7, ""}},
 		"a liveness probe that fails after the startup probe has passed": {
 			script: "touch /tmp/up; " + untilSIGTERM,
-			container: corev1.Container{LivenessProbe: hasFile, StartupProbe: &corev1.Probe{TimeoutSeconds: 10, FailureThreshold: 100,
-				Exec: &corev1.ExecAction{Command: []string{"sh", "-c", "rm /tmp/up && printf started >/dev/termination-log"}}}},
+			container: corev1.Container{LivenessProbe: hasFile, StartupProbe: &corev1.Probe{
+				TimeoutSeconds: 10, FailureThreshold: 100,
+				Exec: &corev1.ExecAction{Command: []string{"sh", "-c", "rm /tmp/up && printf started >/dev/termination-log"}},
+			}},
 			want: end{7, "started"},
 		},
 	} {

@@ -228,9 +228,11 @@ func (set *replicaSet) resize(replicas, maxTotal int) {
 
 func (set *replicaSet) newPod(d *appsv1.Deployment, number int) *corev1.Pod {
 	name := d.Name + "-" + set.hash
-	pod := &corev1.Pod{Spec: set.template.Spec, Status: corev1.PodStatus{Phase: corev1.PodPending},
+	pod := &corev1.Pod{
+		Spec: set.template.Spec, Status: corev1.PodStatus{Phase: corev1.PodPending},
 		Namespace: d.Namespace, Name: fmt.Sprint(name, "-", number), Labels: maps.Clone(set.template.Labels), Annotations: set.template.Annotations,
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: name, Controller: new(true)}}}
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: name, Controller: new(true)}},
+	}
 	pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = set.hash
 	return pod
 }

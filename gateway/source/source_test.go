@@ -123,7 +123,8 @@ func route(name, gateway, service string) *gatewayv1.HTTPRoute {
 	return &gatewayv1.HTTPRoute{Name: name, Spec: gatewayv1.HTTPRouteSpec{
 		CommonRouteSpec: gatewayv1.CommonRouteSpec{ParentRefs: []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway)}}},
 		Rules: []gatewayv1.HTTPRouteRule{{BackendRefs: []gatewayv1.HTTPBackendRef{{
-			Name: gatewayv1.ObjectName(service), Port: ptr.To(gatewayv1.PortNumber(8000))}}}},
+			Name: gatewayv1.ObjectName(service), Port: ptr.To(gatewayv1.PortNumber(8000)),
+		}}}},
 	}}
 }
 
@@ -201,7 +202,8 @@ func TestGatewayAPIIsInstalledLater(t *testing.T) {
 	update(t, subscription)
 	f.create(&gatewayv1.TCPRoute{Name: "tcp", Spec: gatewayv1.TCPRouteSpec{
 		Rules: []gatewayv1.TCPRouteRule{{BackendRefs: []gatewayv1.BackendRef{{
-			Name: "tcp", Port: ptr.To(gatewayv1.PortNumber(8000))}}}},
+			Name: "tcp", Port: ptr.To(gatewayv1.PortNumber(8000)),
+		}}}},
 	}})
 	gangwaytesting.Eventually(f, "the new version of TCPRoute is watched", func(context.Context) error {
 		if n := testutil.ToFloat64(f.metrics.objects.WithLabelValues("TCPRoute")); n != 1 {

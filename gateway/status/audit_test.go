@@ -214,7 +214,8 @@ func TestALossOutlivesItsPod(t *testing.T) {
 
 	account := &corev1.ServiceAccount{
 		Namespace: b.ns, Name: names.DataPlane(b.g.Name, string(b.g.Spec.GatewayClassName)),
-		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))}}
+		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(b.g, schema.GroupVersion(gatewayv1.GroupVersion).WithKind("Gateway"))},
+	}
 	b.create(account)
 	flushed := b.addPod("flushed", corev1.ConditionTrue)
 	b.report("flushed", failing)

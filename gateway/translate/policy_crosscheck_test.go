@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/gateway/translate/input"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/translatetest"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
@@ -39,7 +38,7 @@ func secretWith(name, client, key string) string {
 func conditionOfTested(t *testing.T, translator *Translator, conditionType string, manifests ...string) string {
 	t.Helper()
 	const open = "protocol: HTTP, allowedRoutes: {namespaces: {from: All}}"
-	r := (*input.Resources)(translatetest.Parse(t, append(manifests, translatetest.Gateway("name: a, port: 80, "+open, "name: b, port: 81, "+open))...))
+	r := translatetest.Parse(t, append(manifests, translatetest.Gateway("name: a, port: 80, "+open, "name: b, port: 81, "+open))...)
 	r.KeySets, r.CacheKey = map[string]policies.KeySet{}, testCacheKey
 	for _, o := range r.Policies {
 		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && len(p.Spec.JWT) > 0 {

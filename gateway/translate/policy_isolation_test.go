@@ -77,8 +77,8 @@ func TestTheStatusNamesTheCachesThatAreNotIsolated(t *testing.T) {
 
 // isolated returns the objects of a Gateway with one route and a policy with cacheIsolation.
 func isolated(t *testing.T) *input.Resources {
-	r := (*input.Resources)(translatetest.Parse(t, translatetest.Gateway("name: a, port: 80, protocol: HTTP"), translatetest.Service("plain"),
-		translatetest.Route("HTTPRoute", "plain", "plain"), tokenPolicyOn("Gateway, name: gateway", "tested", "cacheIsolation: User")))
+	r := translatetest.Parse(t, translatetest.Gateway("name: a, port: 80, protocol: HTTP"), translatetest.Service("plain"),
+		translatetest.Route("HTTPRoute", "plain", "plain"), tokenPolicyOn("Gateway, name: gateway", "tested", "cacheIsolation: User"))
 	r.CacheKey = testCacheKey
 	return r
 }

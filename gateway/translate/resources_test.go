@@ -10,7 +10,7 @@ import (
 // readResources reads the objects of files.
 func readResources(t testing.TB, files ...string) *input.Resources {
 	t.Helper()
-	return (*input.Resources)(translatetest.Read(t, files...))
+	return translatetest.Read(t, files...)
 }
 
 // work returns how many results a translation computes, together with its Result.

@@ -1,6 +1,7 @@
 package pythonjson
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 )
@@ -18,7 +19,7 @@ func TestFieldsAfterANonFiniteNumberAreRead(t *testing.T) {
 		if !IsNonFinite(parsed.Get("a")) || !IsNonFinite(parsed.Get("b")) || IsNonFinite(parsed.Get("list")) || IsNonFinite(parsed.Get("last")) {
 			t.Errorf("%s: only a and b should be non-finite", text)
 		}
-		if got := Unmask(Mask(text)); string(got) != string(text) {
+		if got := Unmask(Mask(text)); !bytes.Equal(got, text) {
 			t.Errorf("got %s after unmasking, want %s", got, text)
 		}
 	}

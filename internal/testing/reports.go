@@ -14,7 +14,8 @@ import (
 // would write it.
 func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *podreport.Report) *gatewayv1.HTTPRoute {
 	route := &gatewayv1.HTTPRoute{
-		Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)}}
+		Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
+	}
 	route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
 	report.Annotate(route)
 	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.Condition()}}}

@@ -29,7 +29,8 @@ func TestWhyOfAVLLMServiceInAQueue(t *testing.T) {
 		p := &corev1.Pod{
 			Name: name, Namespace: "team", UID: types.UID(name), CreationTimestamp: metav1.NewTime(now.Add(-time.Hour)),
 			Labels:          map[string]string{appsv1.DefaultDeploymentUniqueLabelKey: hash},
-			OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-" + hash, Controller: new(true)}}}
+			OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-" + hash, Controller: new(true)}},
+		}
 		kueue.Submit(&p.ObjectMeta, &p.Spec, "serving", "")
 		change(p)
 		return p

@@ -16,9 +16,11 @@ import (
 )
 
 func ownPod(name string, age time.Duration) *gangwaytesting.PodWrapper {
-	return &gangwaytesting.PodWrapper{Spec: corev1.PodSpec{NodeName: "gpu-1"},
+	return &gangwaytesting.PodWrapper{
+		Spec: corev1.PodSpec{NodeName: "gpu-1"},
 		Name: name, CreationTimestamp: metav1.NewTime(now.Add(-age)), Labels: map[string]string{"pod-template-hash": "abc"},
-		OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-abc", Controller: new(true)}}}
+		OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-abc", Controller: new(true)}},
+	}
 }
 
 func rejectedPod(name string, age time.Duration) *gangwaytesting.PodWrapper {

@@ -109,8 +109,10 @@ func (c *cluster) settle() {
 
 // syncReplicaSet gives the template's ReplicaSet the Deployment's annotations, as the Deployment controller does.
 func (c *cluster) syncReplicaSet() {
-	set := appsv1.ReplicaSet{Spec: appsv1.ReplicaSetSpec{Template: c.template()},
-		Annotations: maps.Clone(c.Deployment.Annotations)}
+	set := appsv1.ReplicaSet{
+		Spec:        appsv1.ReplicaSetSpec{Template: c.template()},
+		Annotations: maps.Clone(c.Deployment.Annotations),
+	}
 	set.Spec.Template.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "abc"
 	i := slices.IndexFunc(c.RunningReplicaSets, func(other appsv1.ReplicaSet) bool { return equality.Semantic.DeepEqual(other.Spec, set.Spec) })
 	if i < 0 {

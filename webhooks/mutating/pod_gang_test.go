@@ -25,7 +25,8 @@ func member(changes ...func(*corev1.Pod)) *corev1.Pod {
 		},
 		OwnerReferences: []metav1.OwnerReference{{
 			APIVersion: "workload.serving.volcano.sh/v1alpha1", Kind: "ModelServing", Name: "sample", UID: "sample-uid", Controller: new(true),
-		}}}
+		}},
+	}
 	pod.Spec.SchedulerName = corev1.DefaultSchedulerName
 	for _, change := range changes {
 		change(pod)

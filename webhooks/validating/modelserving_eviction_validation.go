@@ -145,12 +145,12 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 func blockedDrainWarning(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32, roles string) Warning {
 	required := minimum.Of(replicas)
 	var remedies strings.Builder
-	remedies.WriteString(fmt.Sprintf("lower it to %d", replicas-1))
+	fmt.Fprintf(&remedies, "lower it to %d", replicas-1)
 	// Checking the next 100 replica counts is enough, because even a minimum of 99% leaves one of 100 replicas
 	// evictable.
 	for more := int64(required) + 1; more <= min(int64(required)+100, math.MaxInt32); more++ {
 		if int64(minimum.Of(int32(more))) < more {
-			remedies.WriteString(fmt.Sprintf(", or use %d replicas", more))
+			fmt.Fprintf(&remedies, ", or use %d replicas", more)
 			break
 		}
 	}

@@ -336,9 +336,11 @@ func TestCompletionOffersTheServingGroupsThatExist(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, ordinal := range []int{10, 2, 2} {
-		pod := &corev1.Pod{Spec: PodTemplate("a").Spec,
+		pod := &corev1.Pod{
+			Spec:      PodTemplate("a").Spec,
 			Namespace: env.ns, Name: fmt.Sprint("pod-", i), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
-			Labels: map[string]string{names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, ordinal)}}
+			Labels: map[string]string{names.LabelModelServing: ms.Name, names.LabelGroup: names.Group(ms.Name, ordinal)},
+		}
 		if err := env.client.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)
 		}

@@ -122,7 +122,8 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 				if tc.routeOwner != "" {
 					in.HTTPRoute = &gatewayv1.HTTPRoute{
 						Annotations:     map[string]string{routerules.AnnotationAliases: routerules.Aliases{"sql": "first"}.String()},
-						OwnerReferences: []metav1.OwnerReference{{UID: tc.routeOwner, Controller: new(true)}}}
+						OwnerReferences: []metav1.OwnerReference{{UID: tc.routeOwner, Controller: new(true)}},
+					}
 				}
 				if tc.rival {
 					in.Claims = []route.Claim{{Owner: route.Owner{Namespace: "team", Name: "other", UID: "other"}, Ref: *in.Ref, Models: []string{"first"}}}

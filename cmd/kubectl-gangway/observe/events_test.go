@@ -34,7 +34,8 @@ func TestWarningOfALateDownloadIsRead(t *testing.T) {
 	ms := gangwaytesting.Sample().Namespace(shared.Namespace(t, nil)).Obj()
 	ms.Spec.SchedulerName, ms.Spec.Weights = corev1.DefaultSchedulerName, &workloadv1alpha1.WeightsSpec{Model: "org/m", ClaimName: "models"}
 	job := &batchv1.Job{
-		Namespace: ms.Namespace, Name: weightsjob.Name(ms), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)}}
+		Namespace: ms.Namespace, Name: weightsjob.Name(ms), OwnerReferences: []metav1.OwnerReference{podmeta.OwnerReference(ms)},
+	}
 	job.Spec.Template.Spec = corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "download", Image: "tools"}}}
 	create(t, job)
 	event := func(name, eventType string) *corev1.Event {

@@ -88,7 +88,8 @@ func TestDecide(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			template := metav1.PartialObjectMetadata{
-				Name: "gpus", Labels: map[string]string{podmeta.LabelClaimTemplateFor: "qwen"}, OwnerReferences: parseOwners(tt.owners)}
+				Name: "gpus", Labels: map[string]string{podmeta.LabelClaimTemplateFor: "qwen"}, OwnerReferences: parseOwners(tt.owners),
+			}
 			if tt.edit != nil {
 				tt.edit(&template)
 			}

@@ -47,8 +47,10 @@ func podWithToken(life time.Duration) *corev1.Pod {
 		Name: "pod", UID: "uid",
 		Spec: corev1.PodSpec{
 			Containers: []corev1.Container{{VolumeMounts: []corev1.VolumeMount{{Name: "other", MountPath: "/tmp"}, {Name: "account", MountPath: "/secrets"}}}},
-			Volumes: []corev1.Volume{{Name: "other"}, {Name: "account",
-				Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{{}, {ServiceAccountToken: token}}}}},
+			Volumes: []corev1.Volume{{Name: "other"}, {
+				Name:      "account",
+				Projected: &corev1.ProjectedVolumeSource{Sources: []corev1.VolumeProjection{{}, {ServiceAccountToken: token}}},
+			}},
 		},
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -101,7 +102,7 @@ func TestTheUsersOfSeveralDataPlanesAddUp(t *testing.T) {
 			fmt.Fprint(w, `{"rows":[{"client":"research","user":"alice","requests":1}]}`)
 		}
 	}
-	got := call(serverWithPlanes(t, own, own), usageOfDecember+",user").Body.String()
+	got := call(serverWithPlanes(t, slices.Repeat([]http.HandlerFunc{own}, 2)...), usageOfDecember+",user").Body.String()
 	if want := `"user":"alice","requests":2,`; !strings.Contains(got, want) {
 		t.Errorf("got %s, want %s", got, want)
 	}

@@ -39,8 +39,10 @@ type View struct {
 // New returns a View. dataPlanes, live and namespace become the Cache, Live and Namespace fields of Planes. changed is
 // called with a model's key when a translation may have changed the result of Servers for that model.
 func New(dataPlanes, live client.Reader, namespace string, changed func(model string)) *View {
-	return &View{changed: changed,
-		Cache: dataPlanes, Live: live, Namespace: namespace, reports: cache.NewExpiring(), replicas: cache.NewExpiring()}
+	return &View{
+		changed: changed,
+		Cache:   dataPlanes, Live: live, Namespace: namespace, reports: cache.NewExpiring(), replicas: cache.NewExpiring(),
+	}
 }
 
 // Publish updates the View with a translation's result. It must be called after each translation.

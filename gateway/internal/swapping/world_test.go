@@ -91,9 +91,11 @@ func newWorld(seed uint64, nodes ...int) *world {
 
 // add creates a model that sleeps.
 func (w *world) add(name string, size, gpus int) *simulated {
-	m := &simulated{size: size, gpus: gpus, lastUse: w.now,
+	m := &simulated{
+		size: size, gpus: gpus, lastUse: w.now,
 		Namespace: "a", Kind: modelinfo.ModelServing, Name: name, Pool: "a", YieldAfter: yieldTime, BufferTimeout: 5 * time.Minute,
-		IsAtZero: true, Replicas: 1, HasScaledToZero: true}
+		IsAtZero: true, Replicas: 1, HasScaledToZero: true,
+	}
 	for range size {
 		m.FirstReplica = append(m.FirstReplica, new(m.pod("")))
 	}

@@ -7,8 +7,8 @@ type WorkloadStatus struct {
 	Conditions      []metav1.Condition `json:"conditions,omitempty"`
 	AdmissionChecks []AdmissionCheck   `json:"admissionChecks,omitempty"`
 	SchedulingStats SchedulingStats    `json:"schedulingStats,omitzero"`
-	RequeueState RequeueState `json:"requeueState,omitzero"`
-	Admission    Admission    `json:"admission,omitzero"`
+	RequeueState    RequeueState       `json:"requeueState,omitzero"`
+	Admission       Admission          `json:"admission,omitzero"`
 }
 
 // Admission is what Kueue has reserved for a Workload. It is empty while the Workload has no quota.

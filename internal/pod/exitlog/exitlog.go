@@ -31,7 +31,7 @@ func Last(c *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
 // Describe returns a terminated container's exit code, reason and error message as one line of printable text.
 func Describe(t *corev1.ContainerStateTerminated) string {
 	var text strings.Builder
-	text.WriteString(fmt.Sprintf("exit code %d", t.ExitCode))
+	fmt.Fprintf(&text, "exit code %d", t.ExitCode)
 	for _, part := range []string{t.Reason, lineOf(t)} {
 		if part != "" {
 			text.WriteString(": " + part)

@@ -38,7 +38,8 @@ func (s *APIServer) RejectUpdates(t testing.TB, namespace, resource, unless, mes
 				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
 				ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{
 					Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Update},
-					APIGroups:  []string{workloadv1alpha1.GroupName}, APIVersions: []string{"*"}, Resources: []string{resource}}},
+					APIGroups:  []string{workloadv1alpha1.GroupName}, APIVersions: []string{"*"}, Resources: []string{resource},
+				}},
 			},
 			Validations: []admissionregistrationv1.Validation{{Expression: unless, Message: message}},
 		},

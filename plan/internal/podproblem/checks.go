@@ -207,14 +207,14 @@ func PodFailed(p *state.Pod) *Problem {
 		return nil
 	}
 	var message strings.Builder
-	message.WriteString(fmt.Sprintf("Pod %q is in phase %s", p.Name, p.Status.Phase))
+	fmt.Fprintf(&message, "Pod %q is in phase %s", p.Name, p.Status.Phase)
 	if details := joinReason(p.Status.Reason, p.Status.Message); details != "" {
 		message.WriteString(": " + details)
 	}
 	for i := range p.Status.ContainerStatuses {
 		c := &p.Status.ContainerStatuses[i]
 		if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
-			message.WriteString(fmt.Sprintf("; container %q: %s", c.Name, exitlog.Describe(t)))
+			fmt.Fprintf(&message, "; container %q: %s", c.Name, exitlog.Describe(t))
 			break
 		}
 	}

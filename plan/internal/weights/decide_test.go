@@ -29,13 +29,15 @@ type model struct {
 }
 
 func newModel(t *testing.T) *model {
-	return &model{t: t,
+	return &model{
+		t:        t,
 		Owner:    &metav1.ObjectMeta{Namespace: "team", Name: "qwen", UID: "uid"},
 		OwnerRef: metav1.OwnerReference{Kind: "ModelServing", Name: "qwen", UID: "uid"},
 		Spec:     &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", ClaimName: "models", SecretName: "hub", Include: []string{"*.json", "*.bin"}},
 		Pod:      enginePod(t),
 		Claim:    &corev1.PersistentVolumeClaim{},
-		Now:      time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)}
+		Now:      time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC),
+	}
 }
 
 // pass decides, checks the write and the condition, and applies both.

@@ -1,6 +1,7 @@
 package weights
 
 import (
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,7 +28,7 @@ func besideASystemNode(t *testing.T, others ...weightsjob.Node) *model {
 	m.Pod.Spec = corev1.PodSpec{Containers: []corev1.Container{{
 		Name: "vllm", Image: images.VLLM.Name, Resources: corev1.ResourceRequirements{Limits: corev1.ResourceList{nvidiaGPU: resource.MustParse("1")}},
 	}}}
-	m.Nodes = append(others, nodeWithDisk("system", "17Gi", "0"))
+	m.Nodes = append(slices.Clone(others), nodeWithDisk("system", "17Gi", "0"))
 	return m
 }
 

@@ -154,8 +154,10 @@ func TestAJobThatFindsNoPlaceIsMadeAnew(t *testing.T) {
 
 func TestJobPodIsMergedIntoEveryForm(t *testing.T) {
 	m := newModel(t)
-	m.Pod.Spec.Volumes = append(m.Pod.Spec.Volumes, corev1.Volume{Name: "own",
-		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "models"}})
+	m.Pod.Spec.Volumes = append(m.Pod.Spec.Volumes, corev1.Volume{
+		Name:                  "own",
+		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "models"},
+	})
 	m.Spec.JobPod = &workloadv1alpha1.WeightsJobPod{
 		Labels:      map[string]string{"team": "chat", weightsjob.Label: "other"},
 		Annotations: map[string]string{"linkerd.io/inject": "enabled"},

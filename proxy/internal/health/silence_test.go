@@ -126,16 +126,16 @@ func answerAfter(m *model, kind waitKind, times ...time.Duration) {
 }
 
 func TestOnlyAnUnusualWaitCountsAgainstAServer(t *testing.T) {
-	kindOf := func(path string, call responsewatch.Call, size int64) waitKind {
+	kindOf := func(path string, call *responsewatch.Call, size int64) waitKind {
 		call.Operation = inference.Of(http.MethodPost, path)
-		return waitKindOf(&call, &http.Request{ContentLength: size}, false)
+		return waitKindOf(call, &http.Request{ContentLength: size}, false)
 	}
 	var (
-		response   = kindOf("/v1/completions", responsewatch.Call{}, 100)
-		fewTokens  = kindOf("/v1/completions", responsewatch.Call{MaxTokens: 8}, 100)
-		stream     = kindOf("/v1/completions", responsewatch.Call{Streams: true}, 100)
-		longPrompt = kindOf("/v1/completions", responsewatch.Call{Streams: true}, 200_000)
-		vectors    = kindOf("/v1/embeddings", responsewatch.Call{}, 100)
+		response   = kindOf("/v1/completions", &responsewatch.Call{}, 100)
+		fewTokens  = kindOf("/v1/completions", &responsewatch.Call{MaxTokens: 8}, 100)
+		stream     = kindOf("/v1/completions", &responsewatch.Call{Streams: true}, 100)
+		longPrompt = kindOf("/v1/completions", &responsewatch.Call{Streams: true}, 200_000)
+		vectors    = kindOf("/v1/embeddings", &responsewatch.Call{}, 100)
 	)
 	const fast, slow = 50 * time.Millisecond, 3 * time.Second
 	type measured = map[waitKind]time.Duration

@@ -34,9 +34,11 @@ func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
 	bed, reserve := middlewaretest.New(t), &routing.Destination{Cluster: "AIService/team/reserve"}
 	bed.Table.Clusters[reserve.Cluster] = &routing.Cluster{Name: reserve.Cluster}
 	req := bed.Begin(middlewaretest.Chat())
-	facts := responsewatch.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, BuffersUntilOutput: true, Client: "search"}
+	facts := func() *responsewatch.Call {
+		return &responsewatch.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, BuffersUntilOutput: true, Client: "search"}
+	}
 	earlier := req.Attempt
-	earlier.Call, earlier.Decompress, earlier.Sequences = new(facts), true, 3
+	earlier.Call, earlier.Decompress, earlier.Sequences = facts(), true, 3
 	want := req.NewAttempt(earlier, reserve)
 
 	earlier.Call.Failure = &inference.Failure{Status: http.StatusInternalServerError}
@@ -50,7 +52,7 @@ func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("after a failure the new attempt is %+v, want it as before: %+v", got, want)
 	}
-	if !reflect.DeepEqual(*got.Call, facts) || !got.Decompress || got.Sequences != 3 {
+	if !reflect.DeepEqual(got.Call, facts()) || !got.Decompress || got.Sequences != 3 {
 		t.Errorf("the facts about the request have changed: %+v with %+v", got, got.Call)
 	}
 	if got.Cluster != req.Config.Clusters[reserve.Cluster] {

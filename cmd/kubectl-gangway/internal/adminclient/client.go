@@ -82,8 +82,10 @@ func (c Connection) Connect(ctx context.Context, o *cli.Options) (*Client, error
 		if !strings.HasPrefix(c.url, "https://") && !strings.HasPrefix(c.url, "http://") {
 			return nil, fmt.Errorf("--admin-url=%s is invalid: use https://HOST:PORT", c.url)
 		}
-		direct, err := typedcorev1.NewForConfig(&rest.Config{Host: c.url, QPS: -1,
-			CAFile: c.caFile, ServerName: service + "." + c.namespace + ".svc"})
+		direct, err := typedcorev1.NewForConfig(&rest.Config{
+			Host: c.url, QPS: -1,
+			CAFile: c.caFile, ServerName: service + "." + c.namespace + ".svc",
+		})
 		if err != nil {
 			return nil, fmt.Errorf("use --admin-url and --admin-ca-file: %w", err)
 		}

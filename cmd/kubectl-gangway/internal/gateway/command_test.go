@@ -45,8 +45,10 @@ var responses = map[string]any{
 		Route:    &adminapi.Match{Kind: "HTTPRoute", Name: "ai/a", Conditions: []string{"path prefix /v1"}},
 		Policies: []adminapi.Policy{{Kind: "TokenPolicy", Name: "ai/keys", Targets: []string{"Gateway/ai/llm"}}},
 		Backends: []adminapi.WeightedBackend{{Name: "Service/ai/a/80", Problems: []string{"no server is ready"}}, {
-			Name: "Service/ai/b/80", Servers: []string{"10.0.0.2:80"}, PrefillDecode: &adminapi.PrefillDecode{Prefill: []string{"10.0.0.1:80"}}}, {
-			Name: "Service/ai/d/80", Servers: []string{"10.0.0.6:80", "10.0.0.7:80"}, Ranks: map[string][]int{"10.0.0.6:80": {0}, "10.0.0.7:80": {4, 5, 6, 7}}}, {
+			Name: "Service/ai/b/80", Servers: []string{"10.0.0.2:80"}, PrefillDecode: &adminapi.PrefillDecode{Prefill: []string{"10.0.0.1:80"}},
+		}, {
+			Name: "Service/ai/d/80", Servers: []string{"10.0.0.6:80", "10.0.0.7:80"}, Ranks: map[string][]int{"10.0.0.6:80": {0}, "10.0.0.7:80": {4, 5, 6, 7}},
+		}, {
 			Name: "Service/ai/e/80", Servers: []string{"10.0.0.8:80"}, Ranks: map[string][]int{"10.0.0.9:80": {0, 1}},
 			Ejections: []adminapi.Ejection{{Server: "10.0.0.8:80", Reason: "silent", Pods: []string{"a", "b"}}},
 			Avoided:   []string{"10.0.0.9:80"}, Substitutes: map[string][]string{"first": {"10.0.0.8:80"}},

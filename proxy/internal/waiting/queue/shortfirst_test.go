@@ -76,8 +76,10 @@ func (b *prefillBed) promptOf(prefill time.Duration) *prefix.Prompt {
 
 // ask returns when the request runs or waits. Its results are valid after wg.Wait.
 func (b *prefillBed) ask(c promptCall) *promptCall {
-	r := Request{Client: c.client, Priority: c.priority, Slot: true,
-		Prompt: b.promptOf(c.prefill)}
+	r := Request{
+		Client: c.client, Priority: c.priority, Slot: true,
+		Prompt: b.promptOf(c.prefill),
+	}
 	b.wg.Go(func() {
 		ctx, cancel := context.WithTimeout(b.t.Context(), cmp.Or(c.leaves, time.Hour))
 		defer cancel()

@@ -86,7 +86,8 @@ func TestARollbackMakesAnOldReplicaSetTheCurrentOne(t *testing.T) {
 	for hash, revision := range map[string]string{"good": "10", "bad": "9"} {
 		objects.Put(&appsv1.ReplicaSet{
 			Name: hash, Annotations: map[string]string{"deployment.kubernetes.io/revision": revision},
-			Labels: map[string]string{names.LabelVLLMService: "llm", appsv1.DefaultDeploymentUniqueLabelKey: hash}})
+			Labels: map[string]string{names.LabelVLLMService: "llm", appsv1.DefaultDeploymentUniqueLabelKey: hash},
+		})
 	}
 	if got := currentTemplate(t.Context(), objects, &aiinfrav1alpha1.VLLMService{Name: "llm"}); got != "good" {
 		t.Errorf("got %q", got)

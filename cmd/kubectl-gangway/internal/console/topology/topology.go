@@ -168,9 +168,9 @@ func (d *Diagram) fold() {
 			d.Overview = append(d.Overview, Square{Look: card.Look, Title: card.Name + ": " + string(card.State), Count: 1})
 		}
 		var appearance strings.Builder
-		appearance.WriteString(fmt.Sprint(card.State, card.Revision))
+		fmt.Fprint(&appearance, card.State, card.Revision)
 		for _, role := range card.Roles {
-			appearance.WriteString(fmt.Sprint(role.Name, role.Tally, tally(slices.Concat(role.Replicas...))))
+			fmt.Fprint(&appearance, role.Name, role.Tally, tally(slices.Concat(role.Replicas...)))
 		}
 		if i, found := index[appearance.String()]; found {
 			folded[i].Count++
