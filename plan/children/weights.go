@@ -20,7 +20,7 @@ import (
 // mounted in every Pod, because that costs nothing. Weights that each Pod has to download are added only to the roles
 // that need them.
 func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *corev1.Pod, id PodID) {
-	if t.Weights == nil {
+	if t.Weights == nil || len(pod.Spec.Containers) == 0 { // Admission also builds the Pods of invalid templates.
 		return
 	}
 	spec := *t.Weights
