@@ -145,22 +145,27 @@ func TestQueueIsMissingThenFullThenClosed(t *testing.T) {
 	checkImage(t, mustPods(t, ms, nil), imageName(2))
 }
 
-// A node has 8 GPUs, and the queue has 12. Volcano admits the model with 10, and then no other that needs 4.
+// A node has 32 CPUs, and the queue has 44. Volcano admits the model with 40, and then no other that needs 8. The test uses
+// CPUs, because Volcano 1.15.0 counts only a thousandth of a waiting gang's GPUs.
 func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
+	requestCPUs := func(ms *workloadv1alpha1.ModelServing, cpus string) {
+		requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(cpus)}
+		ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Resources = corev1.ResourceRequirements{Requests: requests}
+	}
 	big, neighbor, stranger := singleRole(t, 1, 0), singleRole(t, 1, 0), singleRole(t, 1, 0)
 	big.Name, neighbor.Namespace = "big", big.Namespace
 	queue := &schedulingv1beta1.Queue{
 		Name: stranger.Namespace,
-		Spec: schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("12")}},
+		Spec: schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("44")}},
 	}
 	createForTest(t, queue)
-	for ms, gpus := range map[*workloadv1alpha1.ModelServing]string{big: "10", neighbor: "4", stranger: "4"} {
-		requestGPUs(ms, gpus)
+	for ms, cpus := range map[*workloadv1alpha1.ModelServing]string{big: "40", neighbor: "8", stranger: "8"} {
+		requestCPUs(ms, cpus)
 		metav1.SetMetaDataAnnotation(&ms.ObjectMeta, names.AnnotationQueue, queue.Name)
 	}
 	const ready, pending = workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonGangPending
 	create(t, big)
-	waitMessage(t, big, ready, pending, "Insufficient nvidia.com/gpu")
+	waitMessage(t, big, ready, pending, "Insufficient cpu")
 
 	for ms, holder := range map[*workloadv1alpha1.ModelServing]string{neighbor: `ModelServing "big"`, stranger: "a PodGroup in another namespace"} {
 		held := fmt.Sprintf("queue %q is held by %s:", queue.Name, holder)
@@ -203,14 +208,14 @@ func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
 		return nil
 	})
 
-	// Both ways out work. With 14 GPUs, the queue admits one more model.
+	// Both ways out work. With 48 CPUs, the queue admits one more model.
 	kubectl(t, "delete", "vllm/small", "-n", v.Namespace, "--cascade=foreground")
 	kubectl(t, "delete", "ms/single", "-n", stranger.Namespace, "--cascade=foreground")
-	kubectl(t, "patch", "queue", queue.Name, "--type=merge", "-p", `{"spec": {"capability": {"nvidia.com/gpu": "14"}}}`)
+	kubectl(t, "patch", "queue", queue.Name, "--type=merge", "-p", `{"spec": {"capability": {"cpu": "48"}}}`)
 	waitReady(t, neighbor)
 	edit(t, neighbor, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(2)) })
 	waitMessage(t, neighbor, ready, pending, `is held by ModelServing "big"`)
-	edit(t, big, func(ms *workloadv1alpha1.ModelServing) { requestGPUs(ms, "6") })
+	edit(t, big, func(ms *workloadv1alpha1.ModelServing) { requestCPUs(ms, "16") })
 	waitRolledOut(t, neighbor)
 	waitRolledOut(t, big)
 }
