@@ -265,7 +265,7 @@ func (c upgradedCluster) expectRecordedPods(t *testing.T) {
 }
 
 // expectRecorded checks that no object of a kind was created, deleted or changed.
-func (c upgradedCluster) expectRecorded(t *testing.T, kind string, list client.ObjectList, options ...client.ListOption) {
+func (c upgradedCluster) expectRecorded(t *testing.T, kind string, list client.ObjectList) {
 	t.Helper()
 	want, got := map[string][]any{}, map[string][]any{}
 	summary := func(o client.Object) []any {
@@ -277,7 +277,7 @@ func (c upgradedCluster) expectRecorded(t *testing.T, kind string, list client.O
 			noError(t, c.HasWhole(t.Context(), o))
 		}
 	}
-	for _, o := range c.list(t, list, options...) {
+	for _, o := range c.list(t, list) {
 		got[o.GetName()] = summary(o)
 	}
 	noError(t, gangwaytesting.Equal(want, got))

@@ -19,11 +19,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -54,7 +52,17 @@ func TestUpgradeKeepsKueueWorkloads(t *testing.T) {
 			}
 		}
 		c.expectRecorded(t, workloadKind, workloadList())
-		c.expectRecorded(t, "Deployment", &appsv1.DeploymentList{}, notOfGateway(t))
+
+		// The migration adds an annotation to the Deployment, and must change nothing else.
+		before, after := recordedObject[appsv1.Deployment](t, c, "Deployment", "deployment"), &appsv1.Deployment{}
+		gangwaytesting.Eventually(t, "the Deployment records its template", func(ctx context.Context) error {
+			err := c.Client.Get(ctx, client.ObjectKeyFromObject(before), after)
+			return errors.Join(err, gangwaytesting.Equal(true, metav1.HasAnnotation(after.ObjectMeta, "gangway.dev/pod-template")))
+		})
+		summary := func(d *appsv1.Deployment) []any {
+			return []any{d.UID, d.Labels, d.OwnerReferences, d.DeletionTimestamp, d.Spec}
+		}
+		noError(t, gangwaytesting.Equal(summary(before), summary(after)))
 
 		c.admit(t, "waiting")
 		c.runPod(t, "waiting", modelAddress)
@@ -116,13 +124,6 @@ func workloadList() *unstructured.UnstructuredList {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(kueue.GroupVersion.WithKind(workloadKind + "List"))
 	return list
-}
-
-func notOfGateway(t *testing.T) client.ListOption {
-	t.Helper()
-	selector, err := labels.Parse("!" + gatewayv1.GatewayNameLabelKey)
-	noError(t, err)
-	return client.MatchingLabelsSelector{Selector: selector}
 }
 
 // workloadsOf returns the Workloads that the manager has labelled for a model.
