@@ -2,10 +2,12 @@ package status
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -156,8 +158,14 @@ func TestVLLMService(t *testing.T) {
 	v := &aiinfrav1alpha1.VLLMService{Name: "qwen", Namespace: "team", UID: "qwen-uid", Generation: 1}
 	v.Spec.Replicas, v.Spec.Storage.PVCName = ptr.To[int32](2), "models"
 	s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v)}
-	s.Deployment = vllm.Deployment(v)
 	s.PVC = &corev1.PersistentVolumeClaim{Name: "models", Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimPending}}
+	for _, sequence := range vllm.Compute(s, fixture.StartTime).Sequences {
+		for _, a := range slices.Concat(sequence.Stages...) {
+			if created, isDeployment := a.Object.(*appsv1.Deployment); isDeployment {
+				s.Deployment = created
+			}
+		}
+	}
 	pod := &corev1.Pod{Name: "qwen-7d9f-x2b4k", Spec: s.Deployment.Spec.Template.Spec}
 	s.Pods = []*corev1.Pod{gangwaytesting.WrapPod(pod, fixture.StartTime).Unschedulable(fixture.StartTime, `persistentvolumeclaim "models" is not bound`).Obj()}
 	now := fixture.StartTime.Add(3 * time.Minute)
