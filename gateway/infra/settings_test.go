@@ -85,7 +85,7 @@ func TestGatewayReplacesValuesOfItsClass(t *testing.T) {
 	}
 	class := mustParse(t, data, nil)
 	p, errs := ParseGatewayParameters(map[string]string{"nodeSelector": "c: d", "proxyProtocol": "false", "serviceType": "ClusterIP"}, class)
-	if len(errs) > 0 || len(p.Settings) > 0 || !cmp.Equal(p.NodeSelector, map[string]string{"c": "d"}) || (dataPlane{parameters: p}).trafficPolicy() != "" {
+	if len(errs) > 0 || len(p.Settings) > 0 || !cmp.Equal(p.NodeSelector, map[string]string{"c": "d"}) || (dataPlane{gateway: &gatewayv1.Gateway{}, parameters: p}).trafficPolicy() != "" {
 		t.Errorf("the parameters of the Gateway are %+v (%v)", p, errs)
 	}
 	if diff := cmp.Diff(mustParse(t, data, nil), class); diff != "" {
