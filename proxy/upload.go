@@ -15,7 +15,8 @@ import (
 // must therefore send at least 500 bytes per second.
 const timePerByte = 2 * time.Millisecond
 
-// upload reads a request body from the client, and fails if the body is too large or arrives too slowly.
+// upload reads a request body from the client, and fails if the body is too large, arrives too slowly or is
+// rejected by a check.
 type upload struct {
 	source io.Reader
 	out    *responder
@@ -26,6 +27,7 @@ type upload struct {
 	reading       sync.Mutex
 	size          int64
 	waitAllowance time.Duration
+	check         func(chunk []byte) error
 
 	mu                sync.Mutex
 	complete, stopped bool
@@ -34,6 +36,20 @@ type upload struct {
 
 func newUpload(r *http.Request, out *responder, l *limits) *upload {
 	return &upload{source: r.Body, out: out, limits: l, waitAllowance: out.timeout}
+}
+
+// Check implements request.Upload.
+func (u *upload) Check(next func(chunk []byte) error) bool {
+	// A transport of an earlier attempt can be blocked in Read.
+	if !u.reading.TryLock() {
+		return false
+	}
+	defer u.reading.Unlock()
+	if u.size > 0 {
+		return false
+	}
+	u.check = next
+	return true
 }
 
 func (u *upload) Read(p []byte) (int, error) {
@@ -51,10 +67,16 @@ func (u *upload) Read(p []byte) (int, error) {
 	}
 	left := u.waitAllowance - time.Since(start)
 	u.size, u.waitAllowance = u.size+int64(n), min(u.out.timeout, left+time.Duration(n)*timePerByte)
+	var rejection error
+	if u.check != nil {
+		rejection = u.check(p[:n])
+	}
 
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	switch {
+	case rejection != nil:
+		u.err = rejection
 	case u.limits.maxBody > 0 && u.size > u.limits.maxBody:
 		u.err = u.limits.bodyTooLarge
 	case err == nil, errors.Is(err, io.EOF):

@@ -60,6 +60,9 @@ type Body struct {
 
 // Upload reads a body from its client.
 type Upload interface {
+	// Check passes each chunk to a function before anyone else reads it. An error ends the upload and the request. Check
+	// returns false, and does nothing, if a part of the body has already been read.
+	Check(next func(chunk []byte) error) bool
 	// Stop stops reading the body, and returns the error that occurred during the upload, if any.
 	Stop() error
 }

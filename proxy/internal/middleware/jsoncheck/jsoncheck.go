@@ -41,8 +41,15 @@ func check(req *request.Request, r *http.Request, toModel bool) error {
 		return nil
 	}
 	o := req.Operation()
+	hasPrompts := o.Known() && (o.Prompt != nil || o.Batch != nil)
+	if needsOnlyEncoding := hasPrompts && !needsFields && !hasPolicy && req.Audit == nil; needsOnlyEncoding {
+		isChecked := checkWhileStreaming(req, r)
+		if isChecked {
+			return nil
+		}
+	}
 	// Other bodies can be long uploads, which are streamed to the server as they arrive.
-	if isBuffered := needsFields || o.Known() && (o.Prompt != nil || o.Batch != nil) || hasPolicy && r.Method == http.MethodPost; isBuffered {
+	if isBuffered := needsFields || hasPrompts || hasPolicy && r.Method == http.MethodPost; isBuffered {
 		body.Of(r).TryLoad()
 	}
 	data, isLoaded := body.Of(r).Borrow()
@@ -62,4 +69,23 @@ func check(req *request.Request, r *http.Request, toModel bool) error {
 		return req.Body.RejectHiddenFields(r)
 	}
 	return nil
+}
+
+// checkWhileStreaming checks the encoding of a body on its way to the server, and reports whether that is possible.
+// Buffering a long prompt only for this check would add a quarter to the CPU time of its request. The server never gets
+// the chunk with the invalid byte, so it cannot serve the request.
+func checkWhileStreaming(req *request.Request, r *http.Request) bool {
+	isPlain := r.Header["Content-Encoding"] == nil && !payload.IsForm(r.Header.Get("Content-Type"))
+	isFromClient := req.Body.Upload != nil && body.Of(r).Same(req.Body.Received)
+	_, isLoaded := body.Of(r).Borrow()
+	if !isPlain || !isFromClient || isLoaded {
+		return false
+	}
+	var stream payload.StreamCheck
+	return req.Body.Upload.Check(func(chunk []byte) error {
+		if stream.Next(chunk) != nil {
+			return errEncoding
+		}
+		return nil
+	})
 }
