@@ -35,7 +35,6 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
@@ -238,7 +237,7 @@ var equivalent = gocmp.Options{
 	cmpopts.EquateEmpty(),
 	// The planner also reads the fields that are not exported, some of whose types this package cannot import.
 	gocmp.Exporter(func(reflect.Type) bool { return true }),
-	byName[*corev1.Pod](), byName[*corev1.Service](), byName[gang.Object](), byName[*appsv1.ControllerRevision](),
+	cmpopts.SortSlices(func(a, b metav1.Object) int { return cmp.Compare(a.GetName(), b.GetName()) }),
 	gocmp.Comparer(func(a, b *corev1.Node) bool { return a.Name == b.Name }),
 	gocmp.Comparer(func(a, b *corev1.PersistentVolumeClaim) bool {
 		if a == nil || b == nil {
@@ -252,10 +251,6 @@ var equivalent = gocmp.Options{
 		b.SetManagedFields(nil)
 		return gocmp.Equal(a.Object, b.Object)
 	}),
-}
-
-func byName[T client.Object]() gocmp.Option {
-	return cmpopts.SortSlices(func(a, b T) int { return cmp.Compare(a.GetName(), b.GetName()) })
 }
 
 // The planner must have the same input as in the controllers, also for users who may only read one namespace.
