@@ -107,7 +107,7 @@ func (p *phoenix) testSearch(t *testing.T) {
 // search returns the request IDs of the spans that match a filter. It uses the same GraphQL field as the filter box in the UI.
 func (p *phoenix) search(t *testing.T, filter string) (requestIDs []string) {
 	t.Helper()
-	const query = `query($filter: String) { projects { edges { node { spans(first: 100, filterCondition: $filter) { edges { node { attributes } } } } } } }`
+	const query = `query($filter: String) { projects(first: 1) { edges { node { spans(first: 100, filterCondition: $filter) { edges { node { attributes } } } } } } }`
 	body := bytes.NewReader(toJSON(t, object{"query": query, "variables": object{"filter": filter}}))
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, p.url+"/graphql", body)
 	if err != nil {
