@@ -16,7 +16,7 @@ spec:
         spec:
           containers:
           - name: sglang
-            image: lmsysorg/sglang:v1.0.1
+            image: lmsysorg/sglang:v1.0.2
             args: [--served-model-name=assistant, --tool-call-parser=qwen, --disaggregation-transfer-backend=mooncake_tcp]
             resources: {limits: {nvidia.com/gpu: 1}}
     - {name: decode, entryTemplate: *engine}

@@ -15,6 +15,6 @@ spec:
         spec:
           containers:
           - name: sglang
-            image: lmsysorg/sglang:v1.0.1
+            image: lmsysorg/sglang:v1.0.2
             args: [--served-model-name=assistant, --tool-call-parser=qwen]
             resources: {limits: {nvidia.com/gpu: 1}}

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// saltedOperations lists the operations that read cache_salt in vLLM 0.36.0 or SGLang 1.0.1. The operations that render
+// saltedOperations lists the operations that read cache_salt in vLLM 0.36.0 or SGLang 1.0.2. The operations that render
 // a request are left out, because they do not use the cache, and their response would reveal the salt.
 var saltedOperations = slices.Concat(
 	// Both engines use the salt.

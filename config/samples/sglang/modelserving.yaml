@@ -16,7 +16,7 @@ spec:
         spec:
           containers:
           - name: sglang
-            image: lmsysorg/sglang:v1.0.1
+            image: lmsysorg/sglang:v1.0.2
             command: [sglang, serve, Qwen/Qwen3-0.6B]
             args:
             - --served-model-name=qwen

@@ -40,8 +40,9 @@ var VLLM = &Engine{
 
 // SGLang is installed by e2e/sglang. Its image has no entrypoint that starts a server.
 var SGLang = &Engine{
-	Name: "sglang", Image: "lmsysorg/sglang:v1.0.1", Env: []string{"SGLANG_HOST_IP="},
-	SmallCache: []string{"--context-length=512", "--max-total-tokens=1100"},
+	Name: "sglang", Image: "lmsysorg/sglang:v1.0.2", Env: []string{"SGLANG_HOST_IP="},
+	// SGLang evicts enough for a whole prefill chunk at once, and the default chunk is larger than this cache.
+	SmallCache: []string{"--context-length=512", "--max-total-tokens=1100", "--chunked-prefill-size=512"},
 }
 
 var all = []*Engine{VLLM, SGLang}

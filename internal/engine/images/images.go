@@ -34,8 +34,11 @@ var (
 	VLLM       = Image{Name: "vllm/vllm-openai:" + vllmVersion, Driver: 580, GeForceDriver: 595, DiskBytes: gpuImageBytes}
 	VLLMForAMD = Image{Name: "vllm/vllm-openai-rocm:" + vllmVersion, DiskBytes: gpuImageBytes}
 	VLLMForCPU = Image{Name: "vllm/vllm-openai-cpu:" + vllmVersion}
-	SGLang     = Image{Name: "lmsysorg/sglang:v1.0.1", Driver: 580, DiskBytes: gpuImageBytes}
+	SGLang     = Image{Name: "lmsysorg/sglang:v1.0.2", Driver: 580, DiskBytes: gpuImageBytes}
 )
+
+// previousSGLang is no longer a default, but models that run it still need nodes with the right driver and disk.
+var previousSGLang = Image{Name: "lmsysorg/sglang:v1.0.1", Driver: 580, DiskBytes: gpuImageBytes}
 
 // VLLMForCUDA12 is the last vLLM release that supports older drivers. Its NVIDIA_REQUIRE_CUDA lists driver versions
 // from 535 on.
@@ -58,7 +61,7 @@ func (i Image) HasCompatibilityWith(driver int) bool {
 // digest after its tag. Find returns the zero Image for an unknown reference.
 func Find(reference string) Image {
 	tagged, _, _ := strings.Cut(reference, "@")
-	for _, image := range []Image{VLLM, VLLMForAMD, VLLMForCPU, SGLang, VLLMForCUDA12} {
+	for _, image := range []Image{VLLM, VLLMForAMD, VLLMForCPU, SGLang, previousSGLang, VLLMForCUDA12} {
 		if strings.HasSuffix("/"+tagged, "/"+image.Name) {
 			return image
 		}

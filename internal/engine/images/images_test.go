@@ -7,6 +7,7 @@ func TestOnlyAKnownTagHasFacts(t *testing.T) {
 		VLLM.Name: VLLM,
 		"registry.example.com:5000/hub/" + SGLang.Name: SGLang,
 		VLLMForCUDA12.Name + "@sha256:0123":            VLLMForCUDA12,
+		"lmsysorg/sglang:v1.0.1":                       previousSGLang,
 		VLLM.Name + "-slim":                            {},
 		"my-" + VLLM.Name:                              {},
 		"vllm/vllm-openai:latest":                      {},

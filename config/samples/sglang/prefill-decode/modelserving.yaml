@@ -23,7 +23,7 @@ spec:
         spec:
           containers:
           - name: sglang
-            image: lmsysorg/sglang:v1.0.1
+            image: lmsysorg/sglang:v1.0.2
             args: [Qwen/Qwen3-0.6B, --served-model-name=qwen, --tool-call-parser=qwen, --reasoning-parser=qwen3]
             resources:
               requests: {cpu: "2", memory: 16Gi}

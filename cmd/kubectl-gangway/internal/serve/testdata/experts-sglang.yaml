@@ -48,7 +48,7 @@ spec:
                   - {key: nvidia.com/gpu.memory, operator: Lt, values: ["87698"]}
           containers:
           - name: sglang
-            image: lmsysorg/sglang:v1.0.1
+            image: lmsysorg/sglang:v1.0.2
             args:
             # Each GPU is a data-parallel rank with its own requests, its own KV cache, and a subset of the experts.
             - --tensor-parallel-size=16

@@ -4,7 +4,7 @@ bad request:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
-      line 1973, in openai_v1_chat_completions\n    POST /v1/chat/completions [{''type'':
+      line 1992, in openai_v1_chat_completions\n    POST /v1/chat/completions [{''type'':
       ''float_parsing'', ''loc'': (''body'', ''temperature''), ''msg'': ''Input should
       be a valid number, unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad
       Request","param":null,"code":400}'
@@ -14,7 +14,7 @@ bad request:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
-      line 1973, in openai_v1_chat_completions\n    POST /v1/chat/completions [{''type'':
+      line 1992, in openai_v1_chat_completions\n    POST /v1/chat/completions [{''type'':
       ''float_parsing'', ''loc'': (''body'', ''temperature''), ''msg'': ''Input should
       be a valid number, unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad
       Request","param":null,"code":400}'
@@ -24,7 +24,7 @@ bad request:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
-      line 1963, in openai_v1_completions\n    POST /v1/completions [{''type'': ''float_parsing'',
+      line 1982, in openai_v1_completions\n    POST /v1/completions [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}'
     contentType: application/json
@@ -33,7 +33,7 @@ bad request:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
-      line 1963, in openai_v1_completions\n    POST /v1/completions [{''type'': ''float_parsing'',
+      line 1982, in openai_v1_completions\n    POST /v1/completions [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}'
     contentType: application/json
@@ -52,7 +52,7 @@ bad request:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
-      line 2219, in v1_responses_request\n    POST /v1/responses [{''type'': ''float_parsing'',
+      line 2238, in v1_responses_request\n    POST /v1/responses [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
     contentType: application/json
@@ -61,7 +61,7 @@ bad request:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
-      line 2219, in v1_responses_request\n    POST /v1/responses [{''type'': ''float_parsing'',
+      line 2238, in v1_responses_request\n    POST /v1/responses [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
     contentType: application/json

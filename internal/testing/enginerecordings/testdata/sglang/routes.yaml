@@ -37,9 +37,6 @@
 - POST /generate
 - PUT /generate
 - GET /get_hicache_l3_cache_layout
-- GET /get_model_info
-- GET /get_remote_instance_transfer_engine_info
-- GET /get_server_info
 - GET /get_weights_by_name
 - POST /get_weights_by_name
 - GET /health
