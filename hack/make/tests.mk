@@ -157,7 +157,7 @@ e2e-installed: need-root need-git need-iproute need-assets ## Install the plugin
 e2e-demo: need-root ## Run the demo and the tour, and paste their last commands into a new shell; requires root
 	@hack/demo/test.sh
 
-e2e-traefik-gateway: need-root programs build traefik need-iproute ## Only those through traefik
+e2e-traefik-gateway: need-root programs build traefik need-iproute need-browser ## Only those through traefik
 	@# All Gateways share the ports of one traefik.
 	$(GOTEST) -count=1 -parallel=1 -v ./e2e/gateway -implementation=traefik
 

@@ -107,7 +107,7 @@ var tests = []phase{
 	{name: "e2e-demo", suite: allSuite, after: []string{"e2e-hardened"}, clusters: []string{".cluster"}, network: true, programs: []string{"ip"}},
 	{
 		name: "e2e-traefik-gateway", suite: allSuite, after: []string{"e2e-demo"},
-		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"},
+		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "chromium"},
 	},
 	{
 		name: "conformance-inference", targets: []string{"conformance-inference", "FLAGS="}, suite: allSuite, after: []string{"e2e-traefik-gateway"},
