@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -62,6 +63,47 @@ func TestReleasesOfTheGatewayAPI(t *testing.T) {
 		}
 		earlier = append(earlier, slices.DeleteFunc(objects, func(o *unstructured.Unstructured) bool { return !hadRemovedFields.Has(o.GetKind()) })...)
 	}
+}
+
+// For a moment after a CRD upgrade, the API server accepts new fields, but drops them from the events of open watches.
+func TestFieldsThatAreAppliedRightAfterTheirCRDTakeEffect(t *testing.T) {
+	t.Parallel()
+	s, err := kubetest.StartAPIServer(kubetest.APIServerOptions{Without: []kubetest.Optional{kubetest.GatewayAPI}})
+	noError(t, err)
+	t.Cleanup(func() { noError(t, s.Stop()) })
+	install := func(version, resource string) {
+		s.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api"+version, "config/crd/experimental/gateway.networking.k8s.io_"+resource+".yaml")
+	}
+	namespace := s.Namespace(t, nil)
+	apply := func(kind, spec string) *unstructured.Unstructured {
+		o := &unstructured.Unstructured{}
+		noError(t, yaml.Unmarshal(fmt.Appendf(nil, "{apiVersion: gateway.networking.k8s.io/v1, kind: %s, metadata: {namespace: %s, name: a}, spec: {%s}}", kind, namespace, spec), o))
+		gangwaytesting.Eventually(t, "apply a "+kind, func(ctx context.Context) error {
+			return s.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test"))
+		})
+		return o
+	}
+	expect := func(gateway *unstructured.Unstructured, serviceType corev1.ServiceType, isRefused bool) {
+		t.Helper()
+		gangwaytesting.Eventually(t, "the Service and the listener", func(ctx context.Context) error {
+			var services corev1.ServiceList
+			err := errors.Join(s.Client.Get(ctx, client.ObjectKeyFromObject(gateway), gateway), s.Client.List(ctx, &services, client.InNamespace(namespace)))
+			if err != nil || len(services.Items) != 1 {
+				return errors.Join(err, fmt.Errorf("there are %d Services", len(services.Items)))
+			}
+			return errors.Join(gangwaytesting.Equal(serviceType, services.Items[0].Spec.Type),
+				gangwaytesting.Equal(isRefused, strings.Contains(fmt.Sprint(gateway.Object["status"]), "status:False type:Accepted")))
+		})
+	}
+	install("@v1.6.3", "gatewayclasses")
+	install("@v1.6.3", "gateways")
+	start(t, s.Environment.KubeConfig, "default", "dataPlane: {image: gangway:test}\nleaderElection: {enabled: false}")
+	apply("GatewayClass", "controllerName: gangway.dev/gateway-controller")
+	expect(apply("Gateway", "gatewayClassName: a, listeners: [{name: a, port: 80, protocol: HTTP}]"), corev1.ServiceTypeLoadBalancer, false)
+
+	install("", "gateways")
+	expect(apply("Gateway", `gatewayClassName: a, addresses: [{routability: Cluster}], listeners: [{name: a, port: 80, protocol: HTTP}, {name: b, port: 81, protocol: HTTP,
+		filters: {requests: [{type: ExternalAuth, externalAuth: {protocol: HTTP, http: {}, backendRef: {name: a, port: 80}}}]}}]`), corev1.ServiceTypeClusterIP, true)
 }
 
 // hadRemovedFields are the kinds that have lost fields. All releases serve them in the same version.

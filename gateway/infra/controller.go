@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -142,6 +143,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	all := handler.EnqueueRequestsFromMapFunc(r.allGateways)
 	b := ctrl.NewControllerManagedBy(mgr).Named("gateway-infra").WithOptions(workqueues.Infrastructure.Options()).
 		WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.Gateway{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(r.crdUpgrades(mgr)).
 		WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.GatewayClass{}, all, predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(crdwatch.Kind(mgr, &gatewayv1.ListenerSet{}, handler.EnqueueRequestsFromMapFunc(ofListenerSet))).
 		WatchesRawSource(source.Kind[client.Object](owned, &corev1.ConfigMap{}, all)).
@@ -159,6 +161,18 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 		return fmt.Errorf("create the data plane controller: %w", err)
 	}
 	return setUpValkey(mgr, owned, opts.Namespace)
+}
+
+// crdUpgrades returns a source of all Gateways after an upgrade of their CRD, which can change them without a new
+// generation.
+func (r *reconciler) crdUpgrades(mgr ctrl.Manager) source.Source {
+	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+		return crdwatch.RefreshAfterUpgrade(ctx, mgr, "gateways."+gatewayv1.GroupName, &gatewayv1.Gateway{}, func() {
+			for _, request := range r.allGateways(ctx, nil) {
+				queue.Add(request)
+			}
+		})
+	})
 }
 
 // Reconcile applies the objects that run a Gateway's proxy Pods, and deletes the objects that are no longer needed.

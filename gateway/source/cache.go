@@ -11,14 +11,18 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/modelbackends"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/kube/crdwatch"
 	"github.com/gangway-serving/gangway/internal/pod/podstate"
 	"github.com/gangway-serving/gangway/internal/wire/podreport"
 	"github.com/gangway-serving/gangway/internal/wire/swapstate"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// CacheOptions returns cache options that strip objects down to the fields that the control plane reads.
-func CacheOptions() cache.Options { return cache.Options{DefaultTransform: strip} }
+// CacheOptions returns cache options that strip objects down to the fields that the control plane reads, and
+// let informers list again after a CRD upgrade.
+func CacheOptions() cache.Options {
+	return cache.Options{DefaultTransform: strip, NewInformer: crdwatch.NewInformer}
+}
 
 // podAnnotations are the annotations with which the manager takes a Pod out of service.
 var podAnnotations = []string{names.AnnotationServedUntil, podreport.AnnotationStandby}

@@ -42,9 +42,9 @@ type kind[T client.Object] struct {
 	informer toolscache.SharedIndexInformer
 	// stale is true if list does not include the latest changes.
 	stale bool
-	// relisted is nil unless the CRD has changed since list was built. It then has the objects in the new schema, which
-	// can differ from those in list even though their generations are the same.
-	relisted map[types.UID]T
+	// upgraded is true if the CRD has changed since list was built. Objects can then differ even though their
+	// generations are the same.
+	upgraded bool
 
 	list  []T
 	byUID map[types.UID]T
@@ -89,7 +89,7 @@ func (k *kind[T]) watch(ctx context.Context) {
 		if errors.Is(err, context.Canceled) {
 			return // GetInformer reports the other errors.
 		}
-		if err := crdwatch.AfterUpgrade(ctx, k.manager, k.crd, func() { k.relist(ctx) }); err != nil && ctx.Err() == nil {
+		if err := crdwatch.RefreshAfterUpgrade(ctx, k.manager, k.crd, k.example, k.notifyOfUpgrade); err != nil && ctx.Err() == nil {
 			log.Error(err, "Cannot watch for upgrades of the CustomResourceDefinition")
 		}
 	}
@@ -161,25 +161,29 @@ func (k *kind[T]) notify(urgent bool) {
 	k.changes.add(urgent)
 }
 
+func (k *kind[T]) notifyOfUpgrade() {
+	k.mu.Lock()
+	k.upgraded = true
+	k.mu.Unlock()
+	k.notify(false)
+}
+
 // objects returns the informer's objects without copying them. If only irrelevant fields of an object have changed,
 // such as its status, the earlier pointer is returned, so that the object is not translated again. After a CRD upgrade,
-// the relisted objects take the place of the earlier ones.
+// all pointers are new.
 func (k *kind[T]) objects() []T {
 	k.mu.Lock()
-	informer, stale := k.informer, k.stale
-	if k.relisted != nil {
-		k.byUID, k.relisted = k.relisted, nil
-	}
-	k.stale = false
+	informer, stale, upgraded := k.informer, k.stale, k.upgraded
+	k.stale, k.upgraded = false, false
 	k.mu.Unlock()
-	if informer == nil || !stale {
+	if informer == nil || !stale && !upgraded {
 		return k.list
 	}
 	stored := informer.GetStore().List()
 	list, byUID := make([]T, 0, len(stored)), make(map[types.UID]T, len(stored))
 	for _, o := range stored {
 		object := o.(T)
-		if before, exists := k.byUID[object.GetUID()]; exists && !k.changed(before, object) {
+		if before, exists := k.byUID[object.GetUID()]; exists && !upgraded && !k.changed(before, object) {
 			object = before
 		}
 		byUID[object.GetUID()] = object

@@ -18,9 +18,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// Each translation reads all objects of a kind in one place, and so does a CRD upgrade. Everything else uses a name or an
-// index, so that it does not become slower with the size of the cluster.
-func TestOnlyTranslationsAndCRDUpgradesListObjects(t *testing.T) {
+// Each translation reads all objects of a kind in one place. Everything else uses a name or an index, so that it does not
+// become slower with the size of the cluster.
+func TestOnlyTranslationsListObjects(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	if err != nil {
 		t.Fatal(err)
@@ -49,7 +49,7 @@ func TestOnlyTranslationsAndCRDUpgradesListObjects(t *testing.T) {
 			})
 		}
 	}
-	if want := []string{"listLive", "objects"}; !slices.Equal(lists, want) {
+	if want := []string{"objects"}; !slices.Equal(lists, want) {
 		t.Errorf("these functions list objects: %v, want %v", lists, want)
 	}
 }

@@ -111,28 +111,6 @@ func TestSessionsOfRoutesInBothSpellings(t *testing.T) {
 	expect(2, "{absoluteTimeout: 1h, cookie: {name: chat, lifetimeType: Permanent}}", "{type: Header, header: {name: X-Chat}}")
 }
 
-// For a moment after a CRD upgrade, the API server accepts new fields, but drops them from the events of open watches.
-func TestFieldThatIsWrittenRightAfterItsCRDUpgradeTakesEffect(t *testing.T) {
-	t.Parallel()
-	f := newExperimentalFixture(t, "@v1.6.3")
-	const spec = "{gatewayClassName: gangway, listeners: [{name: http, protocol: HTTP, port: 80, %s}]}"
-	expectAccepted := func(want bool) {
-		t.Helper()
-		f.await("the listener has its condition", func(r *translate.Result) error {
-			g := r.Gateways[types.NamespacedName{Namespace: f.namespace, Name: "llm"}]
-			if g == nil {
-				return errors.New("the Gateway is not translated")
-			}
-			return gangwaytesting.Equal(want, meta.IsStatusConditionTrue(g.Listeners[0].Conditions, "Accepted"))
-		})
-	}
-	f.apply("Gateway", "llm", fmt.Sprintf(spec, ""))
-	expectAccepted(true)
-	f.server.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api", "config/crd/experimental/gateway.networking.k8s.io_gateways.yaml")
-	f.apply("Gateway", "llm", fmt.Sprintf(spec, "filters: {requests: [{type: ExternalAuth, externalAuth: {protocol: HTTP, http: {}, backendRef: {name: a, port: 80}}}]}"))
-	expectAccepted(false)
-}
-
 func TestListenerWithAnUnknownListOfFiltersIsRefused(t *testing.T) {
 	t.Parallel()
 	f := newExperimentalFixture(t, "")

@@ -7,13 +7,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	toolscache "k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 const (
 	// SchemaDelay is how long API servers usually take to start using a changed CRD. No event signals when they do.
 	SchemaDelay = 5 * time.Second
-	// slowSchemaDelay is a longer wait for a changed CRD to take effect. It allows for an overloaded API server, and
-	// for an informer that backs off before it lists again.
+	// slowSchemaDelay is a longer wait for a changed CRD to take effect. It allows for an overloaded API server.
 	slowSchemaDelay = time.Minute
 )
 
@@ -30,4 +30,15 @@ func AfterUpgrade(ctx context.Context, mgr ctrl.Manager, crd string, readAgain f
 			time.AfterFunc(slowSchemaDelay, readAgain)
 		}
 	}})
+}
+
+// RefreshAfterUpgrade is like AfterUpgrade, but first replaces the objects of the CRD's kind in the manager's cache. The
+// cache must create its informers with NewInformer.
+func RefreshAfterUpgrade(ctx context.Context, mgr ctrl.Manager, crd string, example client.Object, readAgain func()) error {
+	return AfterUpgrade(ctx, mgr, crd, func() {
+		if err := relist(ctx, mgr.GetCache(), example); err != nil && ctx.Err() == nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Cannot list objects after an upgrade of their CustomResourceDefinition", "name", crd)
+		}
+		readAgain()
+	})
 }
