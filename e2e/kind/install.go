@@ -4,7 +4,9 @@ import (
 	"context"
 	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -82,13 +84,15 @@ func (c *Cluster) installCertManager(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// The chart in the module has no version. The project sets it in the same way.
-	out, err := c.run(ctx, nil, "helm", "package", filepath.Join(m.Dir, "deploy/charts/cert-manager"),
-		"--version="+m.Version, "--app-version="+m.Version, "--destination="+c.dir)
-	if err != nil {
-		return err
+	chart := filepath.Join(c.dir, "cert-manager-chart")
+	if err := errors.Join(os.RemoveAll(chart), os.CopyFS(chart, os.DirFS(filepath.Join(m.Dir, "deploy/charts/cert-manager")))); err != nil {
+		return fmt.Errorf("copy cert-manager's chart: %w", err)
 	}
-	_, chart, _ := strings.Cut(strings.TrimSpace(out), ": ")
+	// The module's Chart.yaml has no version, and depends on an optional chart that only a registry provides.
+	metadata := fmt.Appendf(nil, "{apiVersion: v2, name: cert-manager, version: %[1]s, appVersion: %[1]s}", m.Version)
+	if err := os.WriteFile(filepath.Join(chart, "Chart.yaml"), metadata, 0o600); err != nil {
+		return fmt.Errorf("set the version of cert-manager's chart: %w", err)
+	}
 	// The program has no /livez.
 	return c.helmInstall(ctx, "cert-manager", "cert-manager", chart, "crds.enabled=true", "config.gatewayAPI.enabled=true", "livenessProbe.enabled=false")
 }
